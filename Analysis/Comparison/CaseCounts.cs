@@ -61,22 +61,6 @@ internal static class CaseCounts
             KindRate.Sum(parts, arm.Cases.Where(windowed => windowed.Case.Role == role
                 && kinds.Contains(windowed.Case.Kind)
                 && (groups is [] || groups.Contains(windowed.Case.Group!.Value))));
-
-        /// <summary>The nodes whose first divergence is of some kinds, among all nodes of their role.</summary>
-        public Frequency CountNodesFirstDivergedIn(Role role, CaseKind[] kinds)
-        {
-            int nodes = arm.Find(role)!.Nodes.Total / arm.Runs;
-            Frequency frequency = Frequency.Of([.. arm.CountedRuns.Select(run => (CountDiverged(run), nodes))]);
-            // A censored node might still have diverged, in a case of any kind.
-            (int, int)[] atWorst = [.. arm.CountedRuns.Select(run => (CountDiverged(run) + CountCensored(run), nodes))];
-            return frequency.WithWorstCase(atWorst) with { Censored = arm.CountedRuns.Sum(CountCensored) };
-
-            int CountDiverged(CountedRun run) =>
-                run.FirstDivergences(role).Count(windowed => kinds.Contains(windowed.Case.Kind));
-
-            int CountCensored(CountedRun run) =>
-                run.CountNodes(role, nodes, windowed => windowed.DivergedInWindow).Censored;
-        }
     }
 
     private static IEnumerable<WindowedCase> CasesOf(DivergenceResult result) =>

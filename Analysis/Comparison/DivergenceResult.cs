@@ -21,14 +21,11 @@ internal sealed record DivergenceResult(
     /// <summary>Whether the compared configurations (arms) differ only in their upgrade strategy.</summary>
     public bool ComparesStrategies { get; init; }
 
+    /// <summary>Whether a set may lack an arm because another has the same runs, as in a grid.</summary>
+    internal bool OmitsRepeatedSets { get; init; }
+
     /// <summary>What the scenario assumes, in sentences.</summary>
     public IReadOnlyList<string> Assumptions { get; init; } = [];
-
-    /// <summary>Those of the <see cref="Assumptions"/> that the answer itself lists.</summary>
-    internal IReadOnlyList<string> SummarizedAssumptions { get; init; } = [];
-
-    /// <summary>The other assumptions, for the details.</summary>
-    internal IEnumerable<string> OtherAssumptions => Assumptions.Except(SummarizedAssumptions);
 
     /// <summary>When the new rules are planned to take effect; null unless the scenario is an upgrade study.</summary>
     public SimTime? PlannedActivation { get; init; }

@@ -17,10 +17,6 @@ internal sealed record BaselineStanding(string Baseline)
     /// <summary>The unbeaten sets that are equivalent to the <see cref="Candidate"/>.</summary>
     public IReadOnlyList<string> EquivalentToCandidate { get; init; } = [];
 
-    /// <summary>The unbeaten sets that are significantly behind the <see cref="Candidate"/>, or behind the baseline if
-    /// there is no candidate.</summary>
-    public IReadOnlyList<string> Trailing { get; init; } = [];
-
     /// <summary>The best set to change to from the baseline; null if the runs favour none.</summary>
     public string? Candidate => Improvers.Concat(AheadOfBaseline).FirstOrDefault();
 

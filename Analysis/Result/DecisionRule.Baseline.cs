@@ -71,7 +71,6 @@ internal sealed partial class DecisionRule
         return standing with
         {
             EquivalentToCandidate = Array.FindAll(unbeaten, set => AreEqual(Compare(subject, set))),
-            Trailing = Array.FindAll(unbeaten, set => ahead.Contains((subject, set))),
         };
     }
 }

@@ -69,12 +69,6 @@ public sealed record LimitationsResult(IReadOnlyList<MechanismResult> Mechanisms
     /// <summary>The name of each set's mechanism.</summary>
     internal Dictionary<string, string> MechanismBySet { get; init; } = [];
 
-    /// <summary>The <see cref="Assumptions"/> that the Answer itself lists.</summary>
-    internal IReadOnlyList<string> AssumptionsInAnswer { get; init; } = [];
-
-    /// <summary>The other assumptions, for the details.</summary>
-    internal IEnumerable<string> OtherAssumptions => Assumptions.Except(AssumptionsInAnswer);
-
     /// <summary>
     /// The mechanism that the report describes: the first that flow-go has, or else the first listed.
     /// </summary>

@@ -48,4 +48,10 @@ internal enum OutcomeValue : byte
 
     /// <summary>The longest time from a node's return until it had caught up.</summary>
     CatchUp,
+
+    /// <summary>How far the epoch got ahead of its schedule or behind it, as cruise control measures that.</summary>
+    ScheduleError,
+
+    /// <summary>All blocks that were sealed without approvals, including the network's usual ones.</summary>
+    SealsWithoutApprovals,
 }

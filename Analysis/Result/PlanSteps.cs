@@ -38,6 +38,7 @@ internal static class PlanSteps
             yield return SampleValue.MedianOf(OutcomeValue.EpochEndError, sample, EpochEnds.Error.Name);
         yield return SampleValue.MedianOf(OutcomeValue.ScheduleRecovery, sample, Recovery.Time.Name);
         yield return SampleValue.MedianOf(OutcomeValue.BurstRecovery, sample, LoadObserver.RecoveryTime.Name);
+        yield return SampleValue.WorstOf(OutcomeValue.ScheduleError, runs, run => FindScheduleError(run), "s");
     }
 
     /// <summary>Whether some set clearly had to return to the epoch's schedule.</summary>
@@ -64,6 +65,11 @@ internal static class PlanSteps
         && run.Find(EpochMetrics.FallbackTime.Name) is { Value: > 0 and var seconds, Censoring: CensoringKind.None }
         ? RunClock.Of(run)?.Real(seconds) ?? seconds
         : null;
+
+    private static double? FindScheduleError(Measurement run) =>
+        run[ControllerErrors.Max.Name] is { } behind && run[ControllerErrors.Min.Name] is { } ahead
+            ? Math.Max(behind, -ahead)
+            : null;
 
     private static int CountSwitchovers(Measurement run) =>
         ListRollouts(run).FirstOrDefault() is { } rollout && run.Divergence is { } upgrade

@@ -29,7 +29,7 @@ internal sealed record ResultClaim(Section Section, string Sentence)
     /// <summary>The sets that the verdict favours; empty except in the verdict's first claim.</summary>
     public IReadOnlyList<string> Sets { get; init; } = [];
 
-    /// <summary>The label of its row in Assumptions; null for other claims.</summary>
+    /// <summary>The key that changes an assumption; null for other claims.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public string? Label { get; init; }
 }

@@ -177,10 +177,4 @@ public sealed record ExpectationResult(string Metric, string? Set, double? Min, 
     /// <summary>The reference set of a bound on a paired change; otherwise null.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public string? Than { get; init; }
-
-    /// <summary>Whether it bounds the metric's own value in the base case, and not a change or a value under a
-    /// condition.</summary>
-    internal bool IsOnBaseCaseValue => Than is null && !HasConditions;
-
-    internal bool HasConditions { get; init; }
 }

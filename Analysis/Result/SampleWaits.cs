@@ -36,10 +36,6 @@ internal sealed class SampleWaits(ScenarioResult result)
     public bool HasLongestWait { get; } =
         result.Samples.Any(sample => sample.Runs.Any(RunWaits.HasLongest));
 
-    /// <summary>Whether <see cref="Median"/> and the longest wait describe the same wait. A short run has the longest
-    /// time to seal, but no median of it.</summary>
-    public bool HasMedianOfTail => !HasLongestWait || latencyName == Latencies[0];
-
     /// <summary>A sample's values, with null for each that was not measured.</summary>
     public IEnumerable<SampleValue?> Measure(ScopedRuns sample)
     {
@@ -52,6 +48,8 @@ internal sealed class SampleWaits(ScenarioResult result)
             SealingLag, sample.Runs.Where(run => run.Clock is null), run => run.Find(lag), "blocks", lag);
         yield return SampleValue.WorstOf(PeakBlockRate, sample.Runs.Where(run => run.ForkedSince is null),
             run => run.Find(BlockRateSurge.Peak.Name), BlockRateSurge.Peak.Unit, BlockRateSurge.Peak.Name);
+        yield return SampleValue.WorstOf(
+            SealsWithoutApprovals, sample.Runs.Where(run => run.Clock is null), CountUnverified, "blocks");
 
         // After a fork or halt, the other values would cover only the healthy time.
         if (sample.Runs.Any(RunWaits.HasForkedOrHalted)) yield break;
@@ -71,6 +69,15 @@ internal sealed class SampleWaits(ScenarioResult result)
         yield return SampleValue.MedianOf(MedianLatencyBefore, sample, PeriodMetrics.In(median, Period.Before).Name);
         yield return SampleValue.MedianOf(MedianLatencyAfter, sample, PeriodMetrics.In(median, Period.After).Name);
     }
+
+    /// <summary>Whether a run sealed over half as many blocks without approvals as it finalized.</summary>
+    public static bool SealsMostlyUnverified(Measurement run) =>
+        2 * CountUnverified(run)?.Value > run[BlockRate.Rate.Name] * run.Health?.End?.TotalSeconds;
+
+    /// <summary>If every consensus node requires approvals, only emergency seals lack them.</summary>
+    private static CensoredValue? CountUnverified(Measurement run) =>
+        CensoredValues.Find(run, PipelineMetrics.UnverifiedSeals.Name)
+        ?? CensoredValues.Find(run, PipelineMetrics.EmergencySeals.Name);
 
     /// <summary>The worst run's count of some transactions. It is a lower bound if some run has no count, and under
     /// time compression, which shortens the outages in which clients send transactions.</summary>

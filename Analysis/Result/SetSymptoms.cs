@@ -35,19 +35,6 @@ internal static class SetSymptoms
             where !SymptomValues.AreAlmostAsBad(rival.Runs, symptom.Symptom)
             select rival.Scope.Set!;
 
-        /// <summary>A set's symptoms, and those of other sets in its environment that it misses only by a threshold or
-        /// by its plan. The most severe come first.</summary>
-        public IEnumerable<ScopedSymptom> SymptomsNotAvoidedBy(string set) =>
-            from own in result.SamplesOf(set)
-            let level = SweepCurve.LevelKeyOf(result.LevelsOf(set))
-            from other in result.Samples
-            where other.Scope with { Set = set } == own.Scope
-                && SweepCurve.LevelKeyOf(result.LevelsOf(other.Scope.Set!)) == level
-            from symptom in other.Symptoms
-            where other.Scope == own.Scope || SymptomValues.AreAlmostAsBad(own.Runs, symptom)
-            orderby symptom.Kind, other.Scope != own.Scope
-            select new ScopedSymptom(own.Scope, symptom);
-
         /// <summary>A set's symptoms that a rival lacks. With any, the set may lead, but is never called best.
         /// </summary>
         public IEnumerable<ScopedSymptom> AvoidableSymptomsOf(string set) =>

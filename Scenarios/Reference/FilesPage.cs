@@ -75,7 +75,7 @@ internal static class FilesPage
             + "other rate that has a divergence. "
             + "The factors follow `set`, as in `all-runs.csv`.",
             [.. EstimatesCsv.LeadingColumns, .. EstimatesCsv.TrailingColumns]);
-        page.Paragraph("Every other estimate in an answer's Results follows under a name of its own:");
+        page.Paragraph("Every other estimate in an answer's table follows under a name of its own:");
         page.Table(["metric", "meaning"],
         [
             ["`METRIC:absolute`", "The median absolute value, by which sets are compared if the ideal is 0, as in "

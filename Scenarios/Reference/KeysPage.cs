@@ -22,6 +22,9 @@ internal sealed class KeysPage
         A key has no effect if no node gets a new value from it, or if the run lacks the strategy, step or event that it
         describes. "Only if" gives any further condition. `flowsim plan`
         [names such keys](input-rules.md#keys-without-effect), and says why.
+
+        The default of a key marked *Decisive* can decide an answer. If your file omits it, the answer names its value
+        after "Assumed".
         """);
 
     /// <summary>A built-in profile, which shows which keys get their default from profiles.</summary>
@@ -193,6 +196,7 @@ internal sealed class KeysPage
         IEnumerable<KeyNeed> needs = (field.Condition as RunCondition)?.Needs ?? [];
         string[] conditions = [.. needs.Where(need => !need.IsSelfEvident).Select(need => need.OnlyIf)];
         if (conditions.Length > 0) meaning += $" Only if {string.Join(", and ", conditions)}.";
+        if (field.Assumption is not null) meaning += " *Decisive.*";
         bool isRequired = field.IsRequired && defaultText.Length == 0;
         if (otherDefaults.TryGetValue(field, out string? otherDefault))
             defaultText = defaultText.Length == 0 ? otherDefault : $"{defaultText}; {otherDefault}";

@@ -10,7 +10,7 @@ internal static class MetricsPage
     {
         Page page = new("Metrics", """
             The metrics of a run. Use these names in `expect`, `margins` and `compare --metrics`; they are also the
-            columns of `all-runs.csv`. The terminal shows the metrics in **bold**; the files have all of them.
+            columns of `all-runs.csv`. The headline metrics are in **bold**; the files have all metrics.
             Capitals in a name are a placeholder: `CLASS-exposed` stands for names such as `restored-backup-exposed`.
             "In flow-go" names the corresponding Prometheus metric.
 

@@ -1,6 +1,6 @@
 # Which rollout plan is safest if the release has a bug?
 # It takes about 6 CPU-minutes.
-# No source says how likely these bugs are, or how many chunks they affect. Read a column as "if the release has it".
+# No source says how likely these bugs are, or how many chunks they affect. Read each result as "if the release has it".
 # Not in flow-go: the set protocol-version. The sets that roll need a release that plans no change.
 # The second scenario has the plan that we recommend for such a release: run it with '--scenario recommended'.
 # A canary misses a bug on other nodes' platform. Try one with 'of: { role: execution, count: 2 }'.

@@ -28,20 +28,24 @@ internal static class Shorthands
         }
     }
 
-    extension(PageScenario page)
+    extension(ScenarioResult result)
     {
-        public static IReadOnlyList<Chart> PicturesOf(
-            StudyComparison comparison, IReadOnlyList<Measurement> runs, ConditionChart? costs) =>
-            [.. ((Chart?[])[SoftwareIn(runs), costs, TimeSeriesChart.Of(runs), StageLatencyChart.Of(comparison.Study)])
-                .OfType<Chart>()];
+        public StudyCharts Charts() => new ScenarioOutcome(result, Runs: []).ChooseCharts(AnswerTable.Build(result));
 
-        public static PageScenario Of(string question, StudyComparison comparison, IReadOnlyList<Measurement> runs,
-            ConditionChart? costs, IReadOnlySet<string> named, PageCommand repeat) =>
-            new(comparison.Study.Scenario, question, comparison.Study.Sets, repeat,
-                PageScenario.PicturesOf(comparison, runs, costs), EffectSizeChart.Of(comparison, named));
+        public Chart? Picture() => new MainPicture(result, result.Charts(), RecordedRuns.None).Choose();
 
-        public PageScenario With(ScenarioResult result, StudyComparison? comparison = null) => page.WithResult(
-            result, comparison, new AnswerContext(page.Repeat.File, page.Repeat.Options) { Seeds = page.Repeat.Seeds });
+        public Curves[] SweepCharts() => result.Charts().DrawCurves(result.Charts().AskedRows);
+
+        /// <summary>The result's page in the HTML report, without a replay.</summary>
+        public PageScenario Page(string file = "s.yaml")
+        {
+            ComposedAnswer answer = ResultText.Of(result, new AnswerContext(file));
+            return PageScenario.Of(answer, answer.Parts, answer.DetailParts, new PageCommand(file, "")) with
+            {
+                Main = result.Picture(),
+                Pages = [.. result.Charts().ListPages()],
+            };
+        }
     }
 
     extension(ComposedAnswer answer)

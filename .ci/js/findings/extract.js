@@ -10,7 +10,7 @@ import { rowsOf } from './files.js';
 
 export const BASE_CASE = 'calm';
 export const CLOSING_LINES = /^(?:[\d,]+ runs? simulated|Results: )/m;
-const NEXT_COMMANDS = /^Next\n(?: .*\n)+\n?/gm;
+const NEXT_COMMANDS = /^Next: .*\n/gm;
 const ARM = ['condition', 'set'];
 const HARMS = ['halted', 'incorrect-seal', 'halt-or-incorrect-seal'];
 const ESTIMATE = [...ARM, 'metric', 'unit', 'statistic', 'runs', 'value', 'low', 'high', 'level', 'events', 'total',

@@ -177,6 +177,8 @@ export class Study {
   omits(figure, numbers) {
     if (this.output === undefined || figure.isImplied) return false;
     const hasOneSet = new Set(this.rows('runs.csv').map(run => run.set)).size === 1;
-    return !isPrinted(this.output, hasOneSet ? '' : figure.set.split('+')[0], numbers);
+    // A swept set's column is headed by its level, without the key.
+    const heading = figure.set.split('+')[0].replace(/.*=/, '');
+    return !isPrinted(this.output, hasOneSet ? '' : heading, numbers);
   }
 }

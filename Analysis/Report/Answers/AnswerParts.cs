@@ -4,18 +4,22 @@ namespace FlowSim.Analysis.Report;
 /// <param name="Question">The scenario's name and question.</param>
 /// <param name="Errors">Why the answer must not be used.</param>
 /// <param name="Answer">The lines of the section Answer.</param>
-/// <param name="Results">The table Results; null without values, or if the scenario asks only what happened.</param>
-/// <param name="Problems">The table "What happened". With nothing to list, it has only a caption; without runs, it is
-/// null.</param>
+/// <param name="Table">Null without values.</param>
 /// <param name="Next">What to change or run next.</param>
 internal sealed record AnswerParts(string Question, IReadOnlyList<string> Errors, IReadOnlyList<string> Answer,
-    KeyTable? Results, KeyTable? Problems, IReadOnlyList<LabelledLine> Assumptions, IReadOnlyList<LabelledLine> Next)
+    Table? Table, IReadOnlyList<LabelledLine> Assumptions, IReadOnlyList<LabelledLine> Next)
 {
-    /// <summary>The expectations and limits, labelled with their verdicts. They follow the tables.</summary>
-    public IReadOnlyList<LabelledLine> Bounds { get; init; } = [];
+    /// <summary>The main events of the only run, labelled with their times. They precede the table.</summary>
+    public IReadOnlyList<LabelledLine> Timeline { get; init; } = [];
 
-    /// <summary>The sets' descriptions. They precede Results.</summary>
-    public IReadOnlyList<LabelledLine> Sets { get; init; } = [];
+    /// <summary>The findings on the study itself, such as a key without effect. They follow the table.</summary>
+    public IReadOnlyList<string> Warnings { get; init; } = [];
+
+    /// <summary>The line on what no run had, which follows those; empty for none.</summary>
+    public string Absent { get; init; } = "";
+
+    /// <summary>Whether a terminal gives the table the empty lines between the parts.</summary>
+    public bool IsCompact { get; init; }
 
     /// <summary>The Answer without its evidence, which a terminal's <see cref="Screen"/> repeats at its end.</summary>
     public IReadOnlyList<string> ClosingLines { get; init; } = [];
@@ -23,21 +27,17 @@ internal sealed record AnswerParts(string Question, IReadOnlyList<string> Errors
 
 /// <summary>What <c>--details</c> adds to an answer: why things happened, and how they were computed.</summary>
 /// <param name="Sentences">The size of the study, and what explains its answer.</param>
-/// <param name="Findings">A line for each finding in each set and condition, with its times and causes.</param>
-/// <param name="Notes">The tables' notes, the drawbacks, the methods and all inputs.</param>
+/// <param name="Findings">A line for each bound, and for each finding in each set and condition, with its times, causes
+/// and code.</param>
+/// <param name="Notes">The sets' descriptions, the tables' notes, the drawbacks, the methods and all inputs.</param>
 internal sealed record AnswerDetails(IReadOnlyList<string> Sentences, IReadOnlyList<SummaryTable> Tables,
     IReadOnlyList<string> Findings, IReadOnlyList<string> Notes)
 {
-    /// <summary>All blocks, with the interval of each change. They precede the tables.</summary>
-    public IReadOnlyList<ResultBlock> Blocks { get; init; } = [];
+    /// <summary>The table with all its rows, columns, intervals and changes. It precedes the others.</summary>
+    public Table? Table { get; init; }
 
-    /// <summary>The caption of the blocks, which names their baseline; null without blocks.</summary>
-    public string? Caption { get; init; }
-
-    /// <summary>These details without the descriptions of sets that an answer printed before them already
-    /// has.</summary>
-    public AnswerDetails WithoutSetsOf(AnswerParts answer) =>
-        this with { Notes = [.. Notes.Except(answer.Sets.Select(set => set.InOneText))] };
+    /// <summary>All main events of the only run.</summary>
+    public IReadOnlyList<LabelledLine> Timeline { get; init; } = [];
 }
 
 /// <summary>What an answer needs besides its result, such as the parts of the commands that it suggests.</summary>

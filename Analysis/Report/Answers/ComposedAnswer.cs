@@ -18,6 +18,9 @@ public sealed record ComposedAnswer
     /// <summary>The Answer as the reports print it.</summary>
     internal string[] Lines => ListLines(AnswerSections);
 
+    /// <summary>The outcomes that the Answer tells.</summary>
+    internal IReadOnlyList<Fact> Facts { get; init; } = [];
+
     /// <summary>The scenario and its question.</summary>
     internal string Title { get; init; } = "";
 
@@ -32,8 +35,8 @@ public sealed record ComposedAnswer
 
     internal AnswerContext Context { get; init; } = new();
 
-    /// <summary>What every format prints first.</summary>
-    internal AnswerParts Parts => Composer.PartsOf(this);
+    /// <summary>What every format prints first, on one screen.</summary>
+    internal AnswerParts Parts => ScreenFit.Fit(Composer.PartsOf(this), Context.Story);
 
     /// <summary>What <c>--details</c> adds.</summary>
     internal AnswerDetails DetailParts => Composer.DetailsOf(this);
@@ -46,10 +49,10 @@ public sealed record ComposedAnswer
 
     internal IReadOnlyList<SummaryTable> Tables { get; init; } = [];
 
-    /// <summary>The table that a topic chose for Results; null for the usual one.</summary>
-    internal SummaryTable? KeyTable { get; init; }
+    /// <summary>Whether a command prints its own tables instead of those of the details.</summary>
+    internal bool OmitsTables { get; init; }
 
-    /// <summary>Further values in words, which follow the table Results, or else go to the details.</summary>
+    /// <summary>Further values in words, for the details.</summary>
     internal IReadOnlyList<RichText> Values { get; init; } = [];
 
     /// <summary>Trade-offs of the verdict, each naming its set.</summary>

@@ -6,65 +6,71 @@ using static System.FormattableString;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>Builds the Next section of an answer: what to change or run next, such as longer runs or more
-/// seeds.</summary>
+/// <summary>Chooses the one command that an answer suggests, and words the changes to the file that may help.
+/// </summary>
 internal static class NextSteps
 {
-    public static IEnumerable<LabelledLine> List(ScenarioResult result, ComposedAnswer answer, Outcomes outcomes)
+    /// <summary>The most useful command. A failure needs its cause, an open verdict more seeds, and any other finding
+    /// its story. Without those, the details are left.</summary>
+    public static string Command(ScenarioResult result, ComposedAnswer answer)
     {
         AnswerContext context = answer.Context;
+        string? explain = AffectedRuns.FindWorstRun(result, answer.Findings) is not { } run ? null
+            : CommandOn("explain", run.Scenario, Invariant($" --set {Quote.Argument(run.Set)} --seed {run.Seed}"));
+        string? addSeeds = result.AsksVerdict && LongerDuration(result) is null ? AddSeeds() : null;
+        string verb = result switch
+        {
+            { Sensitivity: not null } => "sensitivity",
+            { Robustness: not null } => "robustness",
+            _ => "run",
+        };
+        return (result.Status is ResultStatus.Ok ? addSeeds ?? explain : explain ?? addSeeds)
+            ?? CommandOn(verb, result.Scenario, $"{context.Seeds} --details");
 
-        // Without a verdict, runs only need to cover what happens. A verdict needs the period that it judges.
-        bool hasVerdicts = result.AsksVerdict;
-        SamplePeriods[] unrecovered = hasVerdicts ? [] : PlanSteps.FindUnfinishedRecoveries(result);
-        bool areRunsTooShort = hasVerdicts ? NeededDuration.IsNeededBeforeMoreSeeds(result)
-            : NeededDuration.CutsPlanShort(result) || unrecovered is not [];
-        string? duration = areRunsTooShort ? NeededDuration.FormatKey(result, unrecovered) : null;
-        if (duration is null && hasVerdicts && NeededDuration.AdviceOnTails(result) is { } advice)
-            yield return new LabelledLine("lengthen", advice);
-        if (duration is not null)
+        string? AddSeeds() => LargestForecast(result) switch
         {
-            yield return new LabelledLine("lengthen", $"write {duration} in the scenario");
-        }
-        else if (!hasVerdicts)
-        {
-            bool hasUncomparedFault = result is { Samples: [_], IsDisturbed: false, Control: null }
-                && result.AssumptionRows.Any(assumption => assumption.Label is "faults");
-            if (hasUncomparedFault)
-                yield return new("compare", "move the fault into a condition, to see the runs without it");
-            string? differing = new OutcomeComparison(outcomes).DifferingMetric;
-            if ((differing ?? result.DifferingMetrics().FirstOrDefault()) is { } metric)
-                yield return StepToJudge(result, metric);
-        }
-        else if (LargestForecast(result) is { } forecast)
-        {
-            yield return StepToDecide(forecast.Reported, forecast.Seeds);
-        }
-        else if (NeedsSeedsForMeans(result))
-        {
-            string seeds = Invariant($" --seeds {SequentialTest.MinPairsForMean}");
-            yield return new LabelledLine("compare means", Command("run", result.Scenario, seeds));
-        }
-
-        if (AffectedRuns.FindWorstRun(result, answer.Findings) is { } run)
-        {
-            string selection = Invariant($" --set {Quote.Argument(run.Set)} --seed {run.Seed}");
-            yield return new LabelledLine("see why", Command("explain", run.Scenario, selection));
-        }
-
-        LabelledLine StepToDecide(Contrast reported, int? seeds)
-        {
-            if (seeds is null) return new("seeds", $"more are unlikely to help: {WhyNoSeeds(reported)}");
+            null => NeedsSeedsForMeans(result) ? RunWith(SequentialTest.MinPairsForMean) : null,
+            (_, null) => null,
             // --until-decided would stop at once, as it accepts a significant direction.
-            if (reported.IsAtMargin)
-                return new("decide", Command("run", result.Scenario, Invariant($" --seeds {seeds}")));
-            string compare = Command("compare", result.Scenario, context.Seeds);
-            return new("decide", Invariant($"{compare} --until-decided {seeds}"));
-        }
+            ({ IsAtMargin: true }, { } seeds) => RunWith(seeds),
+            var (_, seeds) =>
+                CommandOn("compare", result.Scenario, Invariant($"{context.Seeds} --until-decided {seeds}")),
+        };
 
-        string Command(string verb, string scenario, string extraOptions) =>
-            $"{context.Executable} {verb} {context.File} --scenario "
-            + $"{Quote.Argument(scenario)}{extraOptions}{context.Options}";
+        string RunWith(int seeds) => CommandOn("run", result.Scenario, Invariant($" --seeds {seeds}"));
+
+        string CommandOn(string command, string scenario, string options) => $"{context.Executable} {command} "
+            + $"{context.File} --scenario {Quote.Argument(scenario)}{options}{context.Options}";
+    }
+
+    /// <summary>What to change in the file, or why more seeds would not help, for the details.</summary>
+    public static IEnumerable<string> Hints(ScenarioResult result, ComposedAnswer answer)
+    {
+        if (LongerDuration(result) is { } duration)
+        {
+            yield return $"The runs are too short: write {duration} in the scenario.";
+        }
+        else if (result.AsksVerdict)
+        {
+            if (NeededDuration.AdviceOnTails(result) is { } advice) yield return advice;
+            if (LargestForecast(result) is (var reported, null))
+                yield return $"More seeds are unlikely to help: {WhyNoSeeds(reported)}.";
+        }
+        else if ((new OutcomeComparison(new Outcomes(result, answer.Findings)).DifferingMetric
+            ?? result.DifferingMetrics().FirstOrDefault()) is { } metric)
+        {
+            yield return SuggestDecides(result, metric);
+        }
+    }
+
+    /// <summary>The key that makes the runs long enough; null if they are. Without a verdict, they only need to cover
+    /// what happens. A verdict needs the period that it judges.</summary>
+    private static string? LongerDuration(ScenarioResult result)
+    {
+        SamplePeriods[] unrecovered = result.AsksVerdict ? [] : PlanSteps.FindUnfinishedRecoveries(result);
+        bool areTooShort = result.AsksVerdict ? NeededDuration.IsNeededBeforeMoreSeeds(result)
+            : NeededDuration.CutsPlanShort(result) || unrecovered is not [];
+        return areTooShort ? NeededDuration.FormatKey(result, unrecovered) : null;
     }
 
     /// <summary>The forecast that needs the most seeds, of a result and of each level of its sweep of the environment;
@@ -133,11 +139,11 @@ internal static class NextSteps
 
     /// <summary>Suggests <c>decides</c>, under the name of what it would add. Levels of the environment and networks of
     /// different sizes are never ranked, so they only get confidence intervals.</summary>
-    private static LabelledLine StepToJudge(ScenarioResult result, string metric)
+    private static string SuggestDecides(ScenarioResult result, string metric)
     {
         bool ranksSets = result.Curve is { } curve ? curve.Levels is not [] : !result.VariesNodeCounts;
-        return new(ranksSets ? "verdict" : "intervals",
-            $"write 'decides: [{MetricToSuggest(result, metric)}]' in the scenario");
+        return $"For {(ranksSets ? "a verdict" : "intervals")}, write 'decides: [{MetricToSuggest(result, metric)}]' "
+            + "in the scenario.";
     }
 
     /// <summary>The metric that can tell the sets apart where another differs.</summary>

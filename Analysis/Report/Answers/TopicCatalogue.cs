@@ -1,6 +1,5 @@
 using FlowSim.Analysis.Measures;
 using FlowSim.Analysis.Result;
-using static System.FormattableString;
 
 namespace FlowSim.Analysis.Report;
 
@@ -12,11 +11,12 @@ internal static class TopicCatalogue
     /// <param name="result">The result, with the labels of its arms.</param>
     /// <param name="marked">The result with a mark on the name of each set that flow-go lacks. A verdict uses these
     /// names, as it may be quoted alone.</param>
-    public static AnswerContent Collect(ScenarioResult result, ScenarioResult marked, FindingGroup[] findings)
+    public static AnswerContent Collect(ScenarioResult result, ScenarioResult marked, Outcomes outcomes)
     {
         bool isEstimatedWithoutRuns = result is { PlannedRuns: 0, Sensitivity.Inputs: not null };
         if (isEstimatedWithoutRuns) return InputTopic.Describe(result)!;
-        if (result.Runs == 0) return new() { Verdict = ["No run has a result."] };
+        AnswerContent status = new() { Opening = StatusText.Describe(result, outcomes.All) };
+        if (result.Runs == 0) return status with { Verdict = ["No run has a result."] };
         if (result is { Estimates.Count: 0, NotStored: [NotStored.ScenarioFile, ..] })
             return new() { Verdict = ["These runs have no answer without their scenario file."] };
         AnswerContent?[] topics =
@@ -29,12 +29,10 @@ internal static class TopicCatalogue
             ImpactText.Describe(result),
             InputTopic.Describe(result),
             SweepOpening.Describe(result),
-            LowestCellText.Describe(result),
             SeedsText.Describe(result),
             DescribeStudy(result, marked),
-            SweepOpening.DescribeLeadingThresholds(result),
+            SweepOpening.DescribeCosts(result),
             UpgradeEvidence.Describe(result),
-            ExpectationText.Describe(result),
             SymptomTopic.Describe(result),
             LivenessText.Describe(result),
             EstimateTopic.Describe(result),
@@ -45,11 +43,10 @@ internal static class TopicCatalogue
             PeriodTopic.Describe(result),
             OutageText.Describe(result),
         ];
-        AnswerContent combined = topics.Aggregate(new AnswerContent(), (sum, topic) => sum + topic);
+        AnswerContent combined = topics.Aggregate(status, (sum, topic) => sum + topic);
 
         // What happened comes last, as it depends on the sets that the topics recommend and on what they have counted.
-        return combined
-            + new OutcomeAnswer(new Outcomes(result, findings), combined.Recommended, combined.CountedProblems).Write();
+        return combined + new OutcomeAnswer(outcomes, combined).Write();
     }
 
     private static AnswerContent? DescribeStudy(ScenarioResult result, ScenarioResult marked) => result.Subject switch
@@ -61,7 +58,7 @@ internal static class TopicCatalogue
         AnswerSubject.Sensitivity => SensitivityTopic.Describe(result, marked),
         AnswerSubject.Robustness => RobustnessTopic.Describe(result, marked),
         _ when result.Estimates.Count == 0 => DescribeScores(result.Scoreboard),
-        _ => new AnswerContent { Tables = [ResultBlocks.Details(result)] } + JudgeSets(result, marked),
+        _ => JudgeSets(result, marked),
     };
 
     /// <summary>The verdict on a result's sets; null if the file asks for none, or the sets cannot be
@@ -81,17 +78,11 @@ internal static class TopicCatalogue
     private static AnswerContent DescribeScores(IReadOnlyList<ScoreResult> scores)
     {
         if (scores.Count == 0) return new AnswerContent();
-        string[] header = ["", .. scores.Select(score => score.Strategy).Distinct()];
-        IEnumerable<string[]> rows = scores.GroupBy(score => score.Criterion)
-            .Select(criterion => (string[])[criterion.Key, .. criterion.Select(CellOf)]);
-        SummaryTable table = new("Seeds that meet each criterion", header, [.. rows], []);
         IEnumerable<string> clauses = scores.GroupBy(score => score.Strategy)
             .GroupBy(strategy => NameMetCriteria([.. strategy]), strategy => strategy.Key)
             .Select(strategies => $"{strategies.Key} with {Strings.Joined(strategies, "and")}");
         string summary = $"Criteria met in every seed: {string.Join("; ", clauses)}.";
-        return new AnswerContent { Verdict = [summary], Tables = [table], KeyTableSource = table };
-
-        static string CellOf(ScoreResult score) => Invariant($"{score.Met}/{score.Seeds} {score.Verdict}");
+        return new AnswerContent { Verdict = [summary] };
     }
 
     /// <summary>Names the criteria that a strategy meets, or those that it misses if they are fewer.</summary>

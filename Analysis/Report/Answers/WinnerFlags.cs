@@ -6,6 +6,10 @@ namespace FlowSim.Analysis.Report;
 /// <param name="Lines">The flow-go flags by role, and comments on the changes that have no flag.</param>
 internal sealed record WinnerFlags(string Set, string Lines, bool NeedsRelease)
 {
+    public string Release => NeedsRelease
+        ? "This set needs a flow-go release. Its results may not hold for its flags alone."
+        : "These changes need no flow-go release.";
+
     /// <summary>The flags of the first few winners; none if the Answer recommends no set, or has an error.</summary>
     public static IEnumerable<WinnerFlags> List(ComposedAnswer answer)
     {

@@ -40,7 +40,7 @@ internal sealed class StudyEstimateRows(ScenarioResult result)
 
     private EstimateRow RowOf(string set, string metric) => Of(set, BaseCase, MetricCatalogue.Named(metric));
 
-    /// <summary>What Results can print beside a metric's estimate, or instead of it.</summary>
+    /// <summary>What the table can print beside a metric's estimate, or instead of it.</summary>
     private IEnumerable<EstimateRow> RowsBeside(MetricEstimate estimate)
     {
         EstimateRow row = Of(estimate);

@@ -26,8 +26,7 @@ internal sealed record FindingGroup(string Code, FindingSeverity Severity, RichT
     /// <summary>Whether some of its runs had the problem only after an upgrade's observation window.</summary>
     public bool IsLate => Occurrences.Any(occurrence => occurrence.IsAfterWindow);
 
-    /// <summary>Whether the table "What happened" counts its runs by set. Otherwise its row there is just its
-    /// sentence.</summary>
+    /// <summary>Whether the table counts its runs by set. Otherwise it is a sentence below the table.</summary>
     public bool HasRunCounts => Occurrences.Count > 0 && Rule.Label is not null
         && Occurrences.All(occurrence => occurrence is { Scope.Set: not null, Evidence: { Runs: > 0, OfRuns: > 0 } });
 
@@ -49,7 +48,7 @@ internal sealed record FindingGroup(string Code, FindingSeverity Severity, RichT
             Occurrences = occurrences,
         };
 
-    /// <summary>A line for each set and condition in which "What happened" counts it.</summary>
+    /// <summary>A line for each set and condition in which the table counts it.</summary>
     public IEnumerable<string> LinesByScope(ScenarioResult result) => Occurrences.Where(_ => HasRunCounts)
         .GroupBy(occurrence => occurrence.Scope)
         .Select(sameScope => Of(Rule, [.. sameScope], result, isShort: false).Line);

@@ -64,6 +64,12 @@ internal static class HaltFindings
         _ => null,
     };
 
+    /// <summary>The row counts only halts, so its label must not deny other stalls that lasted until the end.</summary>
+    public static string? LabelRow(Occurrence[] occurrences) =>
+        occurrences.All(occurrence => occurrence.Evidence.Cause is "finalization-may-resume")
+            ? "Finalization halted, but may resume"
+            : null;
+
     public static IEnumerable<string> Remarks(FindingGroup halts)
     {
         if (halts.Occurrences.Any(occurrence => occurrence.Evidence.OfRuns > 1))

@@ -50,13 +50,13 @@ internal static class NeededDuration
         result.Decision is not { SetsWithUnfinishedRollout: [_, ..] sets } ? []
             : SamplePeriods.FindAll(result).Where(sample => sample.HasUnfinishedRollout && sets.Contains(sample.Set));
 
-    /// <summary>The advice if runs are too short for a high quantile in Results or in a limit; otherwise
+    /// <summary>The advice if runs are too short for a high quantile in the table or in a limit; otherwise
     /// null.</summary>
     public static string? AdviceOnTails(ScenarioResult result)
     {
         if (ShortTailText.FindAll(result) is []) return null;
         if (ShortTailText.NeededSeconds(result) is null)
-            return "some runs stalled, so longer runs will show longer waits";
-        return $"write {FormatKey(result)} in the scenario";
+            return "Some runs stalled, so longer runs will show longer waits.";
+        return $"For the slowest transactions, write {FormatKey(result)} in the scenario.";
     }
 }

@@ -3,7 +3,7 @@ using static FlowSim.Analysis.Report.Strings;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>Words the labels of problems for the Answer and the table "What happened": what some occurrences of a
+/// <summary>Words the labels of problems for the Answer and the table: what some occurrences of a
 /// finding have in common.</summary>
 internal static class ProblemLabels
 {

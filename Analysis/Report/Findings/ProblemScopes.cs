@@ -17,10 +17,10 @@ internal static class ProblemScopes
         if (result.Limitations is { } orderings)
             return MergeSets(result, split, set => orderings.MechanismBySet.GetValueOrDefault(set, set));
         bool isGrid = result.PlannedSubject is AnswerSubject.Scores;
-        if (!isGrid || result.Divergence is not { } rates) return (result, split);
+        if (result.Divergence is not { } rates || !(isGrid || rates.OmitsRepeatedSets)) return (result, split);
 
         // A grid's cells that share their runs have one arm.
-        var armNamesBySet = rates.Arms.ToLookup(arm => arm.Set, arm => arm.Name);
+        var armNamesBySet = rates.Arms.ToLookup(arm => arm.Set, arm => isGrid ? arm.Name : arm.Set);
         return MergeSets(result, split, set => result.SamplesOf(set).Any() ? armNamesBySet[set].FirstOrDefault() : set);
     }
 

@@ -3,66 +3,48 @@ using FlowSim.Analysis.Result;
 
 namespace FlowSim.Analysis.Report.Html;
 
-/// <summary>Charts each set's latency over time, with the disturbances and the epoch switchovers.</summary>
+/// <summary>Charts the latency of a table's columns over time, with the disturbances and the epoch switchovers.
+/// </summary>
 internal static class ChangeChart
 {
-    public const string Name = ImpactCsv.Name, Tab = "Over time", UnfinishedAxis = "unfinished (%)";
+    public const string Name = ImpactCsv.Name, UnfinishedAxis = "unfinished (%)";
 
-    /// <summary>A chart for each condition; null if no run is disturbed or has a switchover.</summary>
+    /// <summary>Limits the size of a large sweep's report.</summary>
+    private const int MaxCharts = 24;
+
+    /// <summary>A chart for each condition and level; null if no wait is stored.</summary>
     /// <param name="onlyLatency">The latency to draw; null for those that the answer is about.</param>
-    public static TimeCharts? Build(ScenarioResult result, string? onlyLatency = null)
+    public static TimeCharts? Build(ScenarioResult result, Table table, string? onlyLatency = null)
     {
         if (!LatencySubject.DescribesSets(result) && result.Subject is not AnswerSubject.Tune) return null;
-        TimeChart[] charts =
-        [
-            .. from sets in result.Samples.GroupBy(sample => sample.Scope.Condition ?? result.Conditions[0])
-               where DisturbanceBands(sets).Any() || SwitchoverBands(sets).Any()
-               from chart in TimeCharts.DrawInGroups(
-                   result, sets.Key, sets, set => set.Scope.Set!,
-                   scopes => ChartOfCondition(result, sets.Key, scopes, onlyLatency))
-               where chart.Lines is not []
-               select chart,
-        ];
-        return charts is [] ? null : new(Tab, "Latency over time, over all of a set's runs", charts);
-    }
-
-    /// <summary>Adds the chart to an overview: first if the answer is about latency, and otherwise in a tab.</summary>
-    public static Overview AddTo(Overview overview, ScenarioResult result)
-    {
-        if (Build(result) is not { } chart) return overview;
-        bool isShownFirst = LatencySubject.IsAboutLatency(result) && result.Samples
-            .Where(sample => sample.Scope.Condition is null).SelectMany(sample => sample.Runs)
-            .Any(run => run.Change is not null || (run.IsDisturbed && MissingPeriods.AreNeeded(result)));
-        // A scenario that names a period although its runs are undisturbed is asking about their switchovers.
-        if (!isShownFirst && PeriodTopic.FindPeriodMetricsWithoutDisturbance(result) is [])
-            return overview with { More = [.. overview.More, chart] };
-        return overview with
-        {
-            Charts = [chart, .. overview.Charts.Take(1)],
-            More = [.. overview.Charts.Skip(1), .. overview.More],
-        };
+        TimeChart[] charts = [.. TimeCharts
+            .DrawInGroups(result, table.Columns, columns => ChartOf(result, table, columns, onlyLatency))
+            .Take(MaxCharts)];
+        string title = $"Latency over time{TableCharts.NameAxis(table)}, over all runs";
+        return charts is [] ? null : new("Latency", title, [.. charts.OrderBy(chart => chart.Bands is [])]);
     }
 
     /// <summary>A pane for each latency, and below it one for its unfinished waits.</summary>
-    private static TimeChart ChartOfCondition(ScenarioResult result, string condition, ScopedRuns[] sets,
-        string? onlyLatency)
+    private static TimeChart? ChartOf(ScenarioResult result, Table table, Column[] columns, string? onlyLatency)
     {
-        ScopedRuns[] tested = Array.FindAll(sets, set => !result.OverridesCondition(set.Scope.Set!, condition));
+        ColumnRuns[] lines = ColumnRuns.List(result, table, columns);
+        ScopedRuns[] sets = Array.ConvertAll(lines, line => line.Sample);
         TimeChart[] panes =
-            [.. TimelinesToDraw(result, sets, onlyLatency)
-                .SelectMany(latency => PanesOf(result, condition, latency, tested))];
-        if (panes is []) return new("", "", From: 0, Until: 0, Lines: []);
-        TimeBand[] bands = [.. DisturbanceBands(tested), .. SwitchoverBands(tested)];
+            [.. TimelinesToDraw(result, sets, onlyLatency).SelectMany(latency => PanesOf(latency, lines))];
+        if (panes is []) return null;
+        TimeBand[] bands = [.. DisturbanceBands(sets), .. SwitchoverBands(sets)];
         double end = panes.Select(pane => pane.Until).Concat(bands.Select(band => band.Until)).Max();
         string axis = TimeChart.TimeAxisFor(isCompressed: result.TimeCompression is not null);
         panes = Array.ConvertAll(panes, pane => pane with { Until = end, Bands = bands, TimeAxis = axis });
         List<string> notes = ["A point covers the finished waits that began in a few seconds."];
         if (panes.Any(pane => pane.Callouts is not [])) notes.Add("At a marker, runs drop out.");
-        foreach (ScopedRuns set in sets.Where(set => !panes[0].Lines.Any(line => line.Name == NameOf(set))))
-            notes.Add($"{NameOf(set)}: {(tested.Contains(set) ? "no wait finished" : ContrastText.NotTested)}.");
-        return panes[0] with { Below = panes[1..], Notes = notes };
+        foreach (string name in columns.Select(TableCharts.NameOf).Except(panes[0].Lines.Select(line => line.Name)))
+        {
+            bool isTested = lines.Any(line => line.Line.Name == name);
+            notes.Add($"{name}: {(isTested ? "no wait finished" : ContrastText.NotTested)}.");
+        }
 
-        string NameOf(ScopedRuns set) => Series.LabelOf(result, set.Scope.Set!);
+        return panes[0] with { Below = panes[1..], Notes = notes };
     }
 
     private static IEnumerable<LatencyTimeline> TimelinesToDraw(ScenarioResult result, ScopedRuns[] sets,
@@ -77,18 +59,14 @@ internal static class ChangeChart
         return timelines.DistinctBy(timeline => timeline.Axis);
     }
 
-    private static IEnumerable<TimeChart> PanesOf(
-        ScenarioResult result, string condition, LatencyTimeline latency, ScopedRuns[] sets)
+    private static IEnumerable<TimeChart> PanesOf(LatencyTimeline latency, ColumnRuns[] lines)
     {
         List<TimeLine> waitLines = [], unfinishedLines = [];
         List<Callout> dropouts = [];
         double end = 0;
-        foreach (ScopedRuns sample in sets)
+        foreach ((ScopedRuns sample, TimeLine line) in lines)
         {
             if (latency.Combine(sample.Runs) is not var (secondsPerPoint, points)) continue;
-            string set = sample.Scope.Set!, name = Series.LabelOf(result, set);
-            string[] label = Array.FindAll([name, SymptomLabel.InLegend(result, set, condition)], row => row is not "");
-            TimeLine line = new(name, Pen.OfSet(Series.OfSet(result, set, name)), []) { Label = label };
             waitLines.AddRange(line.PlotSeries(points.Select(point => point.Value), secondsPerPoint));
             if (points.Any(point => point.Unfinished > 0))
                 unfinishedLines

@@ -6,15 +6,8 @@ using static FlowSim.Analysis.Report.Html.RunReplay;
 
 namespace FlowSim.Analysis.Report.Html;
 
-/// <summary>Selects the divergences behind a rate.</summary>
-/// <param name="Arm">The index of the arm.</param>
-/// <param name="Role">Null for all roles.</param>
-/// <param name="Kind">The kind of node event, limited to events that count in the rate; null for all.</param>
-/// <param name="Group">Old or new software image and node state; null for all.</param>
-internal sealed record CaseFilter(int Arm, string? Role, string? Kind, string? Group = null);
-
 /// <summary>
-/// Each arm's divergences in the observation window, for drilling down from a rate to a run, node and block. Times are
+/// Each arm's divergences in the observation window, for drilling down from a set to a run, node and block. Times are
 /// simulated, as on the timeline.
 /// </summary>
 /// <param name="From">The start of the window in seconds.</param>
@@ -52,15 +45,15 @@ internal sealed record DivergenceList(double From, double Until, IReadOnlyList<L
 /// <summary>An arm's divergences. If <c>IsCut</c>, the list covers only the first seeds.</summary>
 internal sealed record ListedArm(string Name, string Scenario, string Set, bool IsCut, IReadOnlyList<ListedCase> Cases);
 
-/// <summary>A divergence, and whether it counts in the rate for its kind of event.</summary>
-internal sealed record ListedCase(ulong Seed, bool IsCounted, DrawnDivergence Divergence)
+/// <summary>A divergence in the run of a seed.</summary>
+internal sealed record ListedCase(ulong Seed, DrawnDivergence Divergence)
 {
     /// <summary>When it diverged in real seconds; null without time compression.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public double? RealAt { get; private init; }
 
     public static ListedCase Of(WindowedCase windowed) =>
-        new(windowed.Run.Seed, windowed.IsCounted, DrawnDivergence.Of((windowed.Simulated ?? windowed).Case))
+        new(windowed.Run.Seed, DrawnDivergence.Of((windowed.Simulated ?? windowed).Case))
         {
             RealAt = windowed.Simulated is null ? null : ToSeconds(windowed.Case.Divergence!.At),
         };
@@ -75,9 +68,6 @@ internal sealed record ListedCase(ulong Seed, bool IsCounted, DrawnDivergence Di
 internal sealed record DrawnDivergence(string Node, string Role, string Kind, double Began, double At, ulong Height,
     double? Detected, string? By, double? Repaired)
 {
-    /// <summary>Whether the node started with an old or new image and state.</summary>
-    public string? Group { get; private init; }
-
     public static DrawnDivergence Of(DivergenceCase nodeCase)
     {
         NodeDivergence divergence = nodeCase.Divergence!;
@@ -85,8 +75,7 @@ internal sealed record DrawnDivergence(string Node, string Role, string Kind, do
             ToSeconds(nodeCase.BeganAt)!.Value, ToSeconds(divergence.At)!.Value, divergence.Height,
             ToSeconds(divergence.DetectedAt),
             divergence.DetectedAt is null ? null : DivergenceCsv.NameOf(divergence.DetectedBy),
-            ToSeconds(divergence.RepairedAt))
-        { Group = nodeCase.Group?.Label };
+            ToSeconds(divergence.RepairedAt));
     }
 }
 

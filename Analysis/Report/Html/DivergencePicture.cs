@@ -24,8 +24,8 @@ internal sealed record DivergencePicture(
         new("Divergence by mechanism and ordering",
             [new SeedGroup("", [.. orderings.Mechanisms.Select(mechanism => SeedRow.Count(scenario, mechanism))])], []);
 
-    /// <summary>The picture of an upgrade's runs; null if no run is counted.</summary>
-    public static DivergencePicture? Draw(ScenarioResult result, RecordedRuns runs)
+    /// <summary>The picture of an upgrade's runs, and of their control; null if no run is counted.</summary>
+    public static DivergencePicture? Draw(ScenarioResult result, Table table, RecordedRuns runs)
     {
         DivergenceArm[] arms = [.. result.Divergence!.Arms.Where(arm => arm.Runs > 0)];
         if (arms is []) return null;
@@ -35,6 +35,14 @@ internal sealed record DivergencePicture(
         SeedGroup[] groups = [.. byCondition.Select(same => new SeedGroup(
             byCondition.Count > 1 ? BugTable.Heading(result, same.Key) : "",
             [.. same.Select(arm => SeedRow.Count(Series.LabelOf(result, arm.Set), arm, seedsWithSquare))]))];
+        if (result.Control?.Result.Divergence?.Arms is [{ Runs: > 0 } control] && groups is [{ Rows: [var own] }])
+        {
+            IEnumerable<SeedRow> rows = table.Columns.Select(column => column.IsControl
+                ? SeedRow.Count(column.Heading, control, seedsWithSquare) with { Set = null }
+                : own with { Label = column.Heading });
+            groups = [new SeedGroup("", [.. rows])];
+        }
+
         return new DivergencePicture(seedsWithSquare is [] ? "Runs of each set, by outcome"
             : "Divergence by set and seed",
             groups, NodeHeights.Compare(result, runs));
@@ -47,10 +55,11 @@ internal sealed record SeedGroup(string Title, IReadOnlyList<SeedRow> Rows);
 
 /// <summary>The runs of one set under one condition.</summary>
 /// <param name="Scenario">The scenario's name in commands, with the condition.</param>
+/// <param name="Set">Null for the control, whose runs cannot be replayed.</param>
 /// <param name="Text">The counts.</param>
 /// <param name="Squares">One for each seed of the study, or null where the set lacks it. Empty for a bar.</param>
 /// <param name="Parts">The runs by outcome, the gravest first.</param>
-internal sealed record SeedRow(string Label, string Scenario, string Set, string Text,
+internal sealed record SeedRow(string Label, string Scenario, string? Set, string Text,
     IReadOnlyList<SeedSquare?> Squares, IReadOnlyList<OutcomeCount> Parts)
 {
     /// <summary>The row of an arm, with a square for each of some seeds.</summary>

@@ -4,77 +4,70 @@ using FlowSim.Analysis.Result;
 
 namespace FlowSim.Analysis.Report.Html;
 
-/// <summary>Compares a set that was edited in <c>watch</c> with the same set unedited, which need not be the baseline.
-/// In an upgrade study, each arm is compared with the arm of the same strategy and levels.</summary>
-/// <remarks>The study tests all pairs of sets only in the primary metrics. Those verdicts are kept, so that they agree
-/// with the Answer. The other metrics are tested in a comparison of the two sets alone.</remarks>
-internal sealed class EditComparison
+/// <summary>Compares a set that was edited in <c>watch</c> with the same set unedited. The table compares it with the
+/// baseline, which may be another set. In an upgrade study, each arm is compared with the arm of the same strategy and
+/// levels.</summary>
+internal sealed class EditComparison(ScenarioResult result, StudyComparison comparison, string edited, string unedited)
 {
-    private readonly ScenarioResult result;
-    private readonly StudyComparison comparison;
-    private readonly Dictionary<string, string> uneditedBySet;
-    private readonly Dictionary<string, VariantComparison[]> pairsBySet = [];
+    /// <summary>The most sets that get a sentence.</summary>
+    private const int MaxSets = 3;
 
-    public EditComparison(ScenarioResult result, StudyComparison comparison, string edited, string unedited)
+    /// <summary>The comparisons in the primary metrics under each condition. Losses come first, then gains, and among
+    /// those of one metric the largest.</summary>
+    public IReadOnlyList<Contrast> Contrasts => field ??=
+    [
+        .. from pair in ListPairs()
+           from variant in StudyOf(pair.Edited).Variants
+           where variant.Judged.IndexOf(pair.Edited) >= 0 && variant.Judged.IndexOf(pair.Unedited) >= 0
+           from metric in result.RankingMetricsAsWritten.Index()
+           let contrast = Compare(variant, metric.Item, pair.Edited, pair.Unedited)
+           where contrast is not null
+           orderby contrast.IsCost descending, contrast.IsGain descending, metric.Index,
+               Math.Abs(contrast.Difference?.Value ?? 0) descending
+           select contrast,
+    ];
+
+    /// <summary>A sentence for each edited set; none if the Answer has only this comparison to tell.</summary>
+    public IReadOnlyList<string> Describe()
     {
-        (this.result, this.comparison) = (result, comparison);
-        IEnumerable<(string Set, string Unedited)> pairs = !result.IsArmStudy ? [(edited, unedited)]
-            : from arm in ArmOverview.ArmsOf(result, edited)
-              from other in ArmOverview.ArmsOf(result, unedited)
-              where arm.Strategy == other.Strategy
-              where arm.Factors.Select(TextOf).SequenceEqual(other.Factors.Select(TextOf))
-              select (arm.Set, other.Set);
-        uneditedBySet = pairs.Where(pair => comparison.IndexOf(pair.Set) >= 0 && comparison.IndexOf(pair.Unedited) >= 0)
-            .ToDictionary();
+        if (result.Sets.Count <= 2 && Contrasts.All(contrast => contrast.Reference == result.Sets[0])) return [];
+        ArmLabels labels = new(result);
+        return [.. Contrasts.GroupBy(contrast => contrast.Set).Take(MaxSets).Select(DescribeSet)];
 
-        static string TextOf(FactorLevel level) => level.Text;
+        string DescribeSet(IEnumerable<Contrast> ofSet)
+        {
+            // A gain must not hide behind the losses, nor the other way round.
+            Contrast[] told = [.. ofSet.Where((contrast, i) => i == 0 || contrast.IsGain || contrast.IsCost)
+                .DistinctBy(contrast => contrast.IsGain)];
+            Contrast named = labels.Relabel(told[0]);
+            return $"{named.Set} vs {named.Reference}: {string.Join("; ", told.Select(DescribeContrast))}.";
+        }
     }
 
-    /// <summary>The result, with the edited sets' changes taken from the unedited sets instead of the baseline.
-    /// </summary>
-    public ScenarioResult Result => field ??= result with
+    private string DescribeContrast(Contrast contrast)
     {
-        Estimates = [.. result.Estimates.Select(estimate => estimate with { VersusBaseline = ChangeOf(estimate) })],
-    };
-
-    /// <summary>The drawbacks of an edited set against the unedited one.</summary>
-    public IEnumerable<Drawback> DrawbacksOf(string set, string reference)
-    {
-        IReadOnlyList<VariantComparison> tested = StudyOf(set).Variants;
-        if (!uneditedBySet.ContainsKey(set) || tested[0].Judged.IndexOf(reference) == 0)
-            return Drawback.FindAll(tested, set, reference);
-        return Drawback.FindAll(tested, set, reference).Concat(Drawback.FindAll(PairOf(set), set, reference)
-            .Where(drawback => !result.RankingMetrics.Contains(drawback.Contrast.Metric)));
+        Contrast shown = ExposureValues.ForDisplay(result, contrast);
+        return result.LabelledMetric(shown.Metric).DisplayName + MetricFormatter.Under(shown, result)
+            + $" {ContrastText.Values(shown).Text}, {ContrastText.Word(shown)}";
     }
 
-    private Contrast? ChangeOf(MetricEstimate estimate)
-    {
-        if (!uneditedBySet.TryGetValue(estimate.Set, out string? unedited)
-            || estimate.VersusBaseline?.Reference == unedited) return estimate.VersusBaseline;
-        return ChangeIn(StudyOf(estimate.Set).Variants) ?? ChangeIn(PairOf(estimate.Set));
+    private IEnumerable<(string Edited, string Unedited)> ListPairs() => !result.IsArmStudy ? [(edited, unedited)]
+        : from arm in ArmsOf(edited)
+          from other in ArmsOf(unedited)
+          where arm.Strategy == other.Strategy
+          where arm.Factors.Select(level => level.Text).SequenceEqual(other.Factors.Select(level => level.Text))
+          select (arm.Set, other.Set);
 
-        Contrast? ChangeIn(IEnumerable<VariantComparison> variants) =>
-            variants.FirstOrDefault(variant => variant.Name == estimate.Condition) is { } condition
-            && condition.Judged.Find(MetricCatalogue.Named(estimate.Metric)) is { } metric
-                ? Contrast.Of(condition, metric, condition.Judged.IndexOf(estimate.Set),
-                    condition.Judged.IndexOf(unedited))
-                : null;
-    }
+    private IEnumerable<StudyArm> ArmsOf(string set) => result.Sets.Select(name => ArmLabels.ArmOf(result, name))
+        .Where(arm => arm.Series == set || arm.Series == $"{set}+{arm.Strategy}");
+
+    /// <summary>The study's own test of a pair, so that its verdict agrees with the Answer.</summary>
+    private static Contrast? Compare(VariantComparison variant, string metric, string set, string reference) =>
+        variant.Judged.Find(MetricCatalogue.Named(metric)) is { } compared
+            ? Contrast.Of(variant, compared, variant.Judged.IndexOf(set), variant.Judged.IndexOf(reference))
+            : null;
 
     /// <summary>The comparison that judges a set. A curve has one for each level.</summary>
     private StudyComparison StudyOf(string set) =>
         result.Curve?.Levels.FirstOrDefault(level => level.Sets.Contains(set))?.Comparison ?? comparison;
-
-    /// <summary>An edited set and the unedited one alone, under each condition that both ran in.</summary>
-    private VariantComparison[] PairOf(string set)
-    {
-        if (pairsBySet.TryGetValue(set, out VariantComparison[]? known)) return known;
-        string[] pair = [uneditedBySet[set], set];
-        return pairsBySet[set] =
-        [
-            .. from variant in comparison.Variants
-               where pair.All(name => variant.Judged.IndexOf(name) >= 0)
-               select variant with { Judged = variant.Judged.RestrictedTo(pair) },
-        ];
-    }
 }

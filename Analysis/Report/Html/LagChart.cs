@@ -1,5 +1,4 @@
 using FlowSim.Analysis.Measures;
-using FlowSim.Analysis.Metrics;
 using FlowSim.Analysis.Result;
 
 namespace FlowSim.Analysis.Report.Html;
@@ -9,27 +8,23 @@ namespace FlowSim.Analysis.Report.Html;
 internal static class LagChart
 {
     /// <summary>A chart for each condition; null without load steps.</summary>
-    public static TimeCharts? Build(ScenarioResult result)
+    public static TimeCharts? Build(ScenarioResult result, Table table)
     {
-        TimeChart[] charts =
-        [
-            .. from runsOfCondition in result.Samples.Where(sample => sample.Runs.Any(HasLags))
-                   .Where(sample => !result.OverridesCondition(sample.Scope.Set!, sample.Scope.Condition ?? ""))
-                   .GroupBy(sample => sample.Scope.Condition ?? result.Conditions[0], MedianRun)
-               from chart in TimeCharts.DrawInGroups(result, runsOfCondition.Key, runsOfCondition, run => run.Key.Set,
-                   ChartOf)
-               select chart,
-        ];
+        TimeChart[] charts = [.. TimeCharts.DrawInGroups(result, table.Columns, ChartOf)];
         return charts is [] ? null : new("Sealing lag", "Sealing lag over time (run with the median peak)", charts);
 
-        TimeChart ChartOf(Measurement[] runs)
+        TimeChart? ChartOf(Column[] columns)
         {
-            TimeBand[] steps = [.. Outage.Union(runs.SelectMany(run => run.Health!.Load!.Steps))
+            (Measurement Run, TimeLine Line)[] drawn = [.. ColumnRuns.List(result, table, columns)
+                .Where(column => column.Sample.Runs.Any(HasLags))
+                .Select(column => (MedianRun(column.Sample), column.Line))];
+            if (drawn is []) return null;
+            LoadTimeline[] loads = Array.ConvertAll(drawn, entry => entry.Run.Health!.Load!);
+            TimeBand[] steps = [.. Outage.Union(loads.SelectMany(load => load.Steps))
                 .Select(step => new TimeBand(step.From.TotalSeconds, step.Until!.Value.TotalSeconds, "load step"))];
-            double end =
-                runs.Select(run => run.Health!.Load!).Max(load => load.IntervalSeconds * load.SealingLags.Count);
+            double end = loads.Max(load => load.IntervalSeconds * load.SealingLags.Count);
             return new("", "sealing lag (blocks)", 0, steps.Select(step => step.Until).Append(end).Max(),
-                [.. runs.Select(run => LineOf(result, run))])
+                [.. drawn.Zip(loads, (entry, load) => entry.Line with { Points = [.. PointsOf(load)] })])
             { Spans = [0, 1], Bands = steps, Notes = ["The lag omits transactions that wait for a collection."] };
         }
     }
@@ -44,16 +39,7 @@ internal static class LagChart
         return byPeak[byPeak.Length / 2];
     }
 
-    /// <summary>The largest lag in each interval, labelled with any expired transactions.</summary>
-    private static TimeLine LineOf(ScenarioResult result, Measurement run)
-    {
-        LoadTimeline load = run.Health!.Load!;
-        var series = Series.OfSet(result, run.Key.Set, Series.LabelOf(result, run.Key.Set));
-        string[] expiredLabel = run.Find(LossMetrics.Expired.Name) is { Value: > 0 } lost
-            ? [$"{new FormattedValue(lost.Value / load.Transactions, Notation.Rate, lost.Censoring)} expired"]
-            : [];
-        return new(series.Name, Pen.OfSet(series),
-            [.. load.SealingLags.Select((lag, i) => (double[])[(i + 0.5) * load.IntervalSeconds, lag])])
-        { Label = [series.Name, .. expiredLabel] };
-    }
+    /// <summary>The largest lag in each interval.</summary>
+    private static IEnumerable<double[]> PointsOf(LoadTimeline load) =>
+        load.SealingLags.Select((lag, i) => (double[])[(i + 0.5) * load.IntervalSeconds, lag]);
 }

@@ -1,79 +1,87 @@
+using FlowSim.Analysis.Comparison;
 using FlowSim.Analysis.Measures;
+using FlowSim.Analysis.Metrics;
 using FlowSim.Analysis.Result;
 
 namespace FlowSim.Analysis.Report.Html;
 
 /// <summary>Chooses the one picture that accompanies an Answer in the report, in <c>watch</c> and in the figures.
 /// </summary>
-internal static class MainPicture
+internal sealed class MainPicture(ScenarioResult result, StudyCharts charts, RecordedRuns runs)
 {
     /// <summary>The name of the picture's file among the figures.</summary>
     public const string Name = "answer";
 
     /// <summary>The picture of the primary metric or outcome. If the runs lack its data, the next best is taken; null
     /// if nothing was measured.</summary>
-    /// <param name="overview">The study's leading charts.</param>
-    public static Chart? Choose(ScenarioResult result, Overview overview, RecordedRuns runs)
+    public Chart? Choose() => DrawSpecialStudy() ?? DrawSweep() ?? DrawDivergence() ?? DrawOverTime() ?? DrawSets();
+
+    private Chart? DrawSpecialStudy()
     {
         if (result.IsSingleUpgradeRun && RunPicture.Draw(runs.Worst()) is { } run) return run;
-        if (overview.SweepPictureChart is { } curve) return curve;
-        if (!result.AsksVerdict && PictureOfWorstOutcome(result, runs) is { } outcome) return outcome;
         if (result.Limitations is { } orderings) return DivergencePicture.Draw(result.Scenario, orderings);
-        if (RankingLeaders.IsAboutDivergence(result) && DivergencePicture.Draw(result, runs) is { } divergencePicture)
-            return divergencePicture;
-        if (overview.Charts.OfType<TimeCharts>()
-            .FirstOrDefault(chart => chart.Name is SchedulePicture.Tab) is { } scheduleCharts)
-            return SchedulePicture.ErrorPanesOf(scheduleCharts);
-        Chart? leading = overview.Charts.FirstOrDefault(chart =>
-            chart is not (Settings or Curves { IsZeroByConstruction: true }));
-        return (leading is Intervals ? StagesOfOneSet(result) : null) ?? KeepFirstMetric(leading);
+        if (charts.Heatmap is { } map) return map;
+        return result.Sets is [_] ? charts.HaltRisk.FirstOrDefault() : null;
+    }
+
+    /// <summary>A sweep over numbers. A missed bound decides, unless it leaves several sets for a named metric to rank.
+    /// </summary>
+    private Curves? DrawSweep()
+    {
+        if (!charts.Table.Columns.Any(column => column.Levels is [{ Position: not null }, ..])) return null;
+        bool isRanked = result is { NamesMetric: true, HasDefaultMetric: false, Curve: null, Decision: { } decision }
+            && decision.Ranking.Count(set => set.IsEligible) > 1;
+        return charts.DrawCurves(charts.TellingRows
+            .OrderByDescending(row => !isRanked && row.Kind is RowKind.MissedBound)).FirstOrDefault();
+    }
+
+    /// <summary>The runs by outcome, if nodes can diverge and the Answer is about that.</summary>
+    private DivergencePicture? DrawDivergence()
+    {
+        if (result.Divergence is not { } rates) return null;
+        bool isAboutIt = result.AsksVerdict ? RankingLeaders.IsAboutDivergence(result) : HasHarm(rates);
+        bool isPossible =
+            HasHarm(rates) || rates.Arms.Any(arm => arm.Find(rates.MainRole) is { ByConstruction: null });
+        return isAboutIt && isPossible ? DivergencePicture.Draw(result, charts.Table, runs) : null;
+
+        static bool HasHarm(DivergenceResult rates) =>
+            rates.Arms.Any(arm => arm.RunsWithDivergence.Events + arm.NodesOutsideWindow + arm.RunsHarmed > 0);
+    }
+
+    private TimeCharts? DrawOverTime()
+    {
+        bool hasHarm = charts.Table.Columns.Any(column => ColumnHarm.List(charts.Table, column).Any());
+        bool isWhatIf = !result.AsksVerdict && result.IsDisturbed && (hasHarm || result.Sets is [_]);
+        if (isWhatIf && new SampleWaits(result).Tail is { } tail
+            && ChangeChart.Build(result, charts.Table, tail.Name) is { } waits) return waits;
+        if (MayShow(CruiseMetrics.IsScheduleMetric) && charts.Schedule is { } schedule)
+            return SchedulePicture.ErrorPanesOf(schedule);
+        if (result.Subject is AnswerSubject.Metrics && MayShow(LoadObserver.AlwaysReported.Contains)
+            && charts.SealingLag is { } lag) return lag;
+        bool isChanged = result.Samples.Where(sample => sample.Scope.Condition is null)
+            .SelectMany(sample => sample.Runs)
+            .Any(run => run.Change is not null || (run.IsDisturbed && MissingPeriods.AreNeeded(result)));
+        // A scenario that names a period although its runs are undisturbed is asking about their switchovers.
+        bool isOfSwitchovers = !result.IsDisturbed && result.PrimaryMetrics.Any(RunPeriods.IsMetricByPeriod)
+            && charts.Latency is { Conditions: [{ Bands: not [] }, ..] };
+        return isOfSwitchovers || (isChanged && LatencySubject.IsAboutLatency(result)) ? charts.Latency : null;
+    }
+
+    /// <summary>A trade-off, or the first row of the table. A lone set's stages say more than its one value.</summary>
+    private Chart? DrawSets()
+    {
+        if (result.Decision?.Outcome is DecisionOutcome.TradeOff && charts.TradeOffs is [var first, ..]) return first;
+        if (charts.Table.Columns is [_] && StageBudget.IsRequested(result) && charts.Stages is { } stages)
+            return stages;
+        // A value under a study's assumptions needs its worst case beside it.
+        IEnumerable<Row> rows = charts.TellingRows.Take(result.Robustness is null ? 1 : 2);
+        return charts.Drawing.DrawIntervals(rows, only: charts.ScreenColumns) ?? (Chart?)charts.Latency;
     }
 
     /// <summary>Whether a chart may be the main one: it draws a primary metric, or the scenario file names
     /// none.</summary>
-    public static bool MayShow(ScenarioResult result, Func<string, bool> isDrawn) =>
+    private bool MayShow(Func<string, bool> isDrawn) =>
         !result.NamesMetric || result.HasDefaultMetric || result.PrimaryMetrics.Any(isDrawn);
-
-    /// <summary>The <see cref="DivergencePicture"/> if it shows the most severe outcome, and otherwise latency over
-    /// time. Null if the sets' metrics show their difference, or the runs have no such latency.</summary>
-    private static Chart? PictureOfWorstOutcome(ScenarioResult result, RecordedRuns runs)
-    {
-        ScenarioResult labelled = new ArmLabels(result).Labelled();
-        Outcomes outcomes = new(labelled, FindingCatalogue.DetectAll(labelled, isShort: true));
-        OutcomeRank? worstRank = outcomes.Reported.FirstOrDefault()?.Rule.Rank;
-        // Ranks are ordered gravest first. Without an outcome the rank is null, and the comparison is false.
-        bool isDivergenceOrWorse = worstRank <= OutcomeRank.Divergence;
-        if (isDivergenceOrWorse && result.Divergence is not null)
-            return DivergencePicture.Draw(result, runs);
-
-        // A halt has no wait to draw, and the other charts mark it.
-        if (worstRank is OutcomeRank.Halt) return null;
-        bool isHarmless = !new HarmFacts(outcomes).List().Any();
-        if (isHarmless && result is { Sets.Count: > 1, Divergence: null }) return null;
-        if (!result.IsDisturbed || new SampleWaits(result).Tail is not { } tailLatency) return null;
-        return ChangeChart.Build(result, tailLatency.Name);
-    }
-
-    /// <summary>A lone set's time to seal by stage, which says more than a latency with nothing to compare it with;
-    /// null for several sets.</summary>
-    private static Budget? StagesOfOneSet(ScenarioResult result) =>
-        result.Sets is [_] && StageBudget.IsRequested(result) && StageChart.All(result) is [_, ..] stages
-            ? new Budget(stages)
-            : null;
-
-    /// <summary>Reduces a chart of several metrics to the first, which is the primary one. A metric that is zero in all
-    /// runs, as symptoms should be, shows nothing and is skipped.</summary>
-    private static Chart? KeepFirstMetric(Chart? chart)
-    {
-        if (chart is not Intervals { Facets: [{ Metric: not null } first, ..] } values) return chart;
-        Facet shown = values.Facets.FirstOrDefault(
-            facet => facet.Marks.SelectMany(mark => mark.Runs.Append(mark.Value)).Any(value => value != 0), first);
-        return values with
-        {
-            Title = shown.TitleIfOnlyMetric ?? values.Title,
-            Facets = [.. values.Facets.Where(facet => facet.Metric == shown.Metric)],
-        };
-    }
 }
 
 /// <summary>Reads runs with their timelines, which a result does not keep.</summary>

@@ -9,7 +9,7 @@ namespace FlowSim.Analysis.Report.Html;
 /// <summary>All sets' schedule error and view time over time, as means over runs. <see cref="SchedulePicture"/> turns
 /// it into charts, once there is a result.</summary>
 /// <param name="Subject">A set that must be drawn first, however many there are; null for none.</param>
-internal sealed record Overlay(IReadOnlyList<OverlaidCondition> Conditions, string? Subject) : Chart;
+internal sealed record Overlay(IReadOnlyList<OverlaidCondition> Conditions, string? Subject);
 
 /// <summary>The sets under one condition, from <c>From</c> to <c>Until</c> in simulated seconds.</summary>
 /// <param name="Faults">The start and end of each temporary fault.</param>
@@ -18,7 +18,9 @@ internal sealed record OverlaidCondition(
 {
     /// <summary>Overlays the runs of one condition, from shortly before the first fault until every run has recovered,
     /// or else to the end; null without per-view data.</summary>
-    public static OverlaidCondition? Of(string name, IReadOnlyList<(Measurement Run, RunSpec? Spec)> runs)
+    /// <param name="control">The control's runs, which are drawn over the same time.</param>
+    public static OverlaidCondition? Of(string name, IReadOnlyList<(Measurement Run, RunSpec? Spec)> runs,
+        params IEnumerable<Measurement> control)
     {
         (Measurement Run, RunSpec? Spec)[] withViews = [.. runs.Where(entry => entry.Run.Views.Rows.Count > 0)];
         if (withViews.Length == 0) return null;
@@ -47,6 +49,8 @@ internal sealed record OverlaidCondition(
             {
                 RecoveryStart = CommonRecoveryStart(withViews.Where(entry => entry.Run.Key.Set == set.Name)),
             }),
+            .. control.Where(run => run.Views.Rows.Count > 0).GroupBy(run => run.Key.Set)
+                .Select(set => OverlaidSet.Of(new SetSample(set.Key, [.. set]), from, until) with { IsControl = true }),
         ]);
     }
 
@@ -78,6 +82,8 @@ internal sealed record OverlaidSet(
 
     /// <summary>The second from which the recovery time counts; null unless it is the same in all runs.</summary>
     internal double? RecoveryStart { get; init; }
+
+    internal bool IsControl { get; init; }
 
     public static OverlaidSet Of(SetSample set, double from, double until)
     {

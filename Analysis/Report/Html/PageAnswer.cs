@@ -2,47 +2,48 @@ using FlowSim.Analysis.Measures;
 
 namespace FlowSim.Analysis.Report.Html;
 
-/// <summary>The data of the HTML report's Answer tab: the <see cref="AnswerParts"/>, with their tables by rows, as the
-/// script reads them.</summary>
-internal sealed record PageAnswer(IReadOnlyList<string> Errors, IReadOnlyList<string> Answer, PageTable? Results,
-    PageTable? Problems, IReadOnlyList<LabelledLine> Assumptions, IReadOnlyList<LabelledLine> Next,
-    IReadOnlyList<LabelledLine> Bounds)
+/// <summary>The HTML report's Answer tab: the <see cref="AnswerParts"/> that the terminal prints, and what it takes to
+/// adopt the sets that they recommend.</summary>
+internal sealed record PageAnswer(IReadOnlyList<string> Errors, IReadOnlyList<string> Answer)
 {
-    public IReadOnlyList<LabelledLine> Sets { get; init; } = [];
+    /// <summary>In <c>watch</c>, what the edit did. It precedes the Answer.</summary>
+    public IReadOnlyList<string> Edit { get; init; } = [];
 
-    /// <summary>The runs that the cells of "What happened" open.</summary>
+    public IReadOnlyList<LabelledLine> Timeline { get; init; } = [];
+
+    public TableLayout? Table { get; init; }
+
+    public IReadOnlyList<string> Warnings { get; init; } = [];
+
+    public string Absent { get; init; } = "";
+
+    public IReadOnlyList<LabelledLine> Assumptions { get; init; } = [];
+
+    public IReadOnlyList<LabelledLine> Next { get; init; } = [];
+
+    public IReadOnlyList<WinnerFlags> Winners { get; init; } = [];
+
+    /// <summary>The runs that the table's cells open.</summary>
     internal IEnumerable<RunKey> Runs =>
-        (Problems?.Rows ?? []).SelectMany(row => row.Cells).Select(cell => cell.Run).OfType<RunKey>();
+        (Table?.Lines ?? []).SelectMany(line => line.Cells).Select(cell => cell.Run).OfType<RunKey>();
 
-    public static PageAnswer Of(AnswerParts parts) => new(parts.Errors, parts.Answer, PageTable.Of(parts.Results),
-        PageTable.Of(parts.Problems), parts.Assumptions, parts.Next, parts.Bounds)
-    { Sets = parts.Sets };
+    public static PageAnswer Of(AnswerParts parts, params IReadOnlyList<WinnerFlags> winners) =>
+        new(parts.Errors, parts.Answer)
+        {
+            Timeline = parts.Timeline,
+            Table = parts.Table is null ? null : TableLayout.Of(parts.Table),
+            Warnings = parts.Warnings,
+            Absent = parts.Absent,
+            Assumptions = parts.Assumptions,
+            Next = parts.Next,
+            Winners = winners,
+        };
 }
 
-/// <summary>A <see cref="KeyTable"/>, which stores columns, turned into rows.</summary>
-internal sealed record PageTable(string Caption, string Corner, IReadOnlyList<PageColumn> Columns,
-    IReadOnlyList<PageRow> Rows, IReadOnlyList<string> Sentences, IReadOnlyList<string> Notes,
-    IReadOnlyList<ResultBlock> Blocks, string? Title)
+/// <summary>The HTML report's Details tab: the <see cref="AnswerDetails"/>, with their table laid out.</summary>
+internal sealed record PageDetails(IReadOnlyList<string> Sentences, IReadOnlyList<LabelledLine> Timeline,
+    TableLayout? Table, IReadOnlyList<SummaryTable> Tables, IReadOnlyList<string> Findings, IReadOnlyList<string> Notes)
 {
-    public static PageTable? Of(KeyTable? table)
-    {
-        if (table is null) return null;
-        IEnumerable<PageColumn> columns = table.Columns
-            .Select(column => new PageColumn(column.Heading, column.Group, column.IsLabel || column.IsText));
-        IEnumerable<PageRow> rows = table.Rows.Select((row, i) => new PageRow(row.Label, row.Group, row.IsSubRow,
-            [.. table.Columns.Select(column => PageCell.Of(column.Cells[i]))]));
-        return new(table.Caption, table.Corner, [.. columns], [.. rows], table.Sentences, table.Notes, table.Blocks,
-            table.Title);
-    }
-}
-
-internal sealed record PageColumn(string Heading, string Group, bool IsText);
-
-internal sealed record PageRow(string Label, string Group, bool IsPart, IReadOnlyList<PageCell> Cells);
-
-/// <summary>A cell. A click opens the replay of its <paramref name="Run"/> at its <paramref name="Event"/>, if it has
-/// them.</summary>
-internal sealed record PageCell(string Text, Tone Tone, RunKey? Run, string? Event)
-{
-    public static PageCell Of(KeyCell cell) => new(cell.Text, cell.Tone, cell.Run, cell.Event);
+    public static PageDetails Of(AnswerDetails details) => new(details.Sentences, details.Timeline,
+        details.Table is null ? null : TableLayout.Of(details.Table), details.Tables, details.Findings, details.Notes);
 }

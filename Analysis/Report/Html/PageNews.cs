@@ -4,6 +4,23 @@ using FlowSim.Analysis.Statistics;
 
 namespace FlowSim.Analysis.Report.Html;
 
+/// <summary>A card with one number of a regression check.</summary>
+/// <param name="Value">The number with its unit.</param>
+/// <param name="Note">The confidence interval or the reference value.</param>
+internal sealed record KeyNumber(string Label, string Value, string Note)
+{
+    /// <summary>The difference or verdict beside the value; empty for none.</summary>
+    public string Change { get; init; } = "";
+
+    /// <summary>The colour of the change, or of the value if there is no change.</summary>
+    public Tone Tone { get; init; }
+}
+
+/// <summary>The cards and charts with which the report of a regression check opens.</summary>
+/// <param name="More">Further charts, each shown in a tab.</param>
+internal sealed record Overview(IReadOnlyList<KeyNumber> Numbers, IReadOnlyList<Chart> Charts,
+    IReadOnlyList<Chart> More);
+
 /// <summary>A regression check's result, shown above the scenarios in the HTML report.</summary>
 /// <param name="IsBad">Whether the result needs attention.</param>
 internal sealed record PageNews(string Answer, bool IsBad)
@@ -47,11 +64,9 @@ internal sealed record PageNews(string Answer, bool IsBad)
     /// The check's key numbers and charts. If no run differs from the baseline, the history chart replaces the
     /// difference charts.
     /// </summary>
-    internal Overview Overview =>
-        new(Numbers, HistoryCharts.Length > 0 && Sets.All(set => set.Changed == 0) ? HistoryCharts : DifferenceCharts)
-        {
-            More = HistoryCharts
-        };
+    internal Overview Overview => new(Numbers,
+        HistoryCharts.Length > 0 && Sets.All(set => set.Changed == 0) ? HistoryCharts : DifferenceCharts,
+        More: HistoryCharts);
 
     private Chart[] HistoryCharts => [.. ((Chart?[])[History, NewSeeds]).OfType<Chart>()];
 
@@ -64,21 +79,20 @@ internal sealed record PageNews(string Answer, bool IsBad)
         }
     }
 
-    private Intervals ChangedMetrics => new("Changes", "Metrics that changed most: each run, and the "
+    private Intervals ChangedMetrics => new("Metrics that changed most: each run, and the "
         + string.Join(" or ", Pictures.Select(chart => chart.CentreName).Distinct()),
-        [new Series("before", Colour: -2), Series.OfBaseCase("now")], [.. Pictures.Select(chart => chart.Facet)]);
+        [.. Pictures.Select(chart => chart.Facet)]);
 
-    private Intervals ChangedRunsChart => new("Runs", "Runs that differ from the baseline",
-        [new Series("runs", Colour: 2)],
+    private Intervals ChangedRunsChart => new("Runs that differ from the baseline",
     [
         new Facet("", "share of runs (%)",
         [
             .. Sets.OrderByDescending(set => set.Changed > 0).Select(set => new ChartRow(set.Name,
                 FormattableString.Invariant($"{set.Changed} of {set.Runs}"),
-                [new Mark(0, 100.0 * set.Changed / set.Runs, set.Name)])),
-        ]),
-    ])
-    { IsRates = true };
+                [new Mark(Colour: 2, 100.0 * set.Changed / set.Runs, set.Name)])),
+        ])
+        { Spans = [0, 100] },
+    ]);
 
     /// <summary>A metric's previous and current value, in one line.</summary>
     public static string DescribeBeforeAndNow(MetricDefinition metric, Estimate before, Estimate current) =>
@@ -108,19 +122,19 @@ internal sealed record BeforeAfterChart(
     public (CensoringKind Before, CensoringKind Now) Censoring { get; init; }
 
     internal Facet Facet => new(Caption, Formatter.Axis,
-        [RowOf("before", series: 0, Before, Censoring.Before), RowOf("now", series: 1, Current, Censoring.Now)]);
+        [RowOf("before", colour: -2, Before, Censoring.Before), RowOf("now", colour: -1, Current, Censoring.Now)]);
 
     internal string CentreName => MetricHistory.CentreOf(Metric);
 
     private MetricFormatter Formatter => new(Metric.Name, [.. Before, .. Current]);
 
-    private ChartRow RowOf(string label, int series, IReadOnlyList<double> runs, CensoringKind censoring)
+    private ChartRow RowOf(string label, int colour, IReadOnlyList<double> runs, CensoringKind censoring)
     {
         double centre = CentreName is "mean" ? runs.Average() : Median.Compute([.. runs], Metric.Unit)!.Value;
         string text = Formatter.FormatBounded(centre, censoring).Text;
         return new ChartRow(label, text,
         [
-            new Mark(series, centre * Formatter.Scale, $"{Caption}, {label}: {CentreName} {text}")
+            new Mark(colour, centre * Formatter.Scale, $"{Caption}, {label}: {CentreName} {text}")
             {
                 Runs = [.. runs.Select(run => run * Formatter.Scale)],
                 IsCensored = censoring is not CensoringKind.None,

@@ -13,7 +13,7 @@ internal sealed record Playback(string Headline, IReadOnlyList<DrawnEvent> Chapt
 {
     private const int MaxChapters = 100;
 
-    /// <summary>Where the cells of "What happened" open the run, by their <see cref="KeyCell.Event"/>.</summary>
+    /// <summary>Where the cells of the table open the run, by their <see cref="Cell.Event"/>.</summary>
     public IReadOnlyDictionary<string, DrawnMoment>? Moments { get; init; }
 
     public static Playback? Of(PlayedRun run)

@@ -6,8 +6,7 @@ namespace FlowSim.Analysis.Report.Html;
 
 /// <summary>The Replay tab: each node's state and software over time in some runs, and the network's outages.</summary>
 /// <param name="Choices">The selectors that identify a run; the seed is last.</param>
-[StoredAs("Software")]
-internal sealed record ReplayChart(IReadOnlyList<Choice> Choices, IReadOnlyList<RunReplay> Runs) : Chart
+internal sealed record ReplayChart(IReadOnlyList<Choice> Choices, IReadOnlyList<RunReplay> Runs)
 {
     /// <summary>
     /// The most node processes drawn over all runs, which bounds the report's size. More sets get fewer seeds.
@@ -16,6 +15,9 @@ internal sealed record ReplayChart(IReadOnlyList<Choice> Choices, IReadOnlyList<
 
     /// <summary>Whether the run records include their timelines.</summary>
     public bool IsStored { get; init; }
+
+    /// <summary>For each set, the baseline that it is compared with, and beside which it opens.</summary>
+    public IReadOnlyDictionary<string, string> Baselines { get; init; } = new Dictionary<string, string>();
 
     /// <summary>The upgrade runs of the first seeds that fit the report. They can be drawn without a recorded
     /// timeline.</summary>

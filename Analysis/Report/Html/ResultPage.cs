@@ -105,9 +105,12 @@ internal sealed record PageCommand(string File, string Options)
 /// <param name="Data">Deflated JSON in Base64, which cannot close a tag.</param>
 internal sealed partial record PageBlock(string Scenario, string Key, string Data)
 {
+    /// <summary>The element's start. Its number changes with the shape of the data, so that a report keeps no block
+    /// that its script cannot read.</summary>
+    private const string Start = "<script type=\"text/plain\" data-layout=\"2\"";
+
     /// <summary>The block's HTML element. Scenario names and keys never need escaping.</summary>
-    internal string Markup =>
-        $"<script type=\"text/plain\" data-scenario=\"{Scenario}\" data-key=\"{Key}\">{Data}</script>";
+    internal string Markup => $"{Start} data-scenario=\"{Scenario}\" data-key=\"{Key}\">{Data}</script>";
 
     public static PageBlock Of(PageScenario scenario, string key) =>
         new(scenario.Name, key, PageJson.Pack(scenario, PageJson.Default.PageScenario));
@@ -117,7 +120,7 @@ internal sealed partial record PageBlock(string Scenario, string Key, string Dat
         .Select(found => new PageBlock(found.Groups[1].Value, found.Groups[2].Value, found.Groups[3].Value));
 
     /// <summary>Matches a <see cref="Markup"/>, and captures its scenario, key and data.</summary>
-    [GeneratedRegex("""<script type="text/plain" data-scenario="([^"]+)" data-key="(\w+)">([^<]+)</script>""")]
+    [GeneratedRegex($"""{Start} data-scenario="([^"]+)" data-key="(\w+)">([^<]+)</script>""")]
     private static partial Regex Block();
 }
 

@@ -18,7 +18,7 @@ internal sealed record RiskChart(
             [.. curves.Select(LineOf)]);
 
         RiskLine LineOf(RiskCurve curve, int index) => new(
-            Series.OfOther(result, ExposureValues.NameOf(curve, curves), index + 1),
+            new Series(ExposureValues.NameOf(curve, curves), Colour: -3 - index),
             [.. curve.Points(from, until).Select(at => (double[])[Round(at.SecondsBehind), Round(100 * at.Risk)])],
             [.. curve.Bins.Select(bin => MarkOf(curve, bin))],
             Diverged: SecondsBehindOf(curve, hasDiverged: true), Others: SecondsBehindOf(curve, hasDiverged: false));

@@ -9,9 +9,9 @@ namespace FlowSim.Analysis.Report.Html;
 /// shows the view time.</summary>
 /// <remarks>A point is an array of its time and its value, at the indexes <see cref="Time"/> and
 /// <see cref="Value"/>.</remarks>
-internal sealed class SchedulePicture(ScenarioResult result, Overlay overlay)
+internal sealed class SchedulePicture(ScenarioResult result, Table table, Overlay overlay)
 {
-    public const string Tab = "Schedule";
+    private const string Name = "Schedule";
 
     private const int Time = 0, Value = 1;
 
@@ -19,21 +19,26 @@ internal sealed class SchedulePicture(ScenarioResult result, Overlay overlay)
     private readonly OvershootReason? reason = OvershootReason.Find(result);
 
     /// <summary>A chart per condition, beginning with the one that the Answer's reason is about.</summary>
-    public TimeCharts BuildCharts() => new(Tab, "Schedule error and mean view time",
-    [
-        .. from overlaid in overlay.Conditions
-            .OrderByDescending(overlaid => overlaid.NameIn(result) == reason?.Condition)
-           from chart in TimeCharts.DrawInGroups(result, overlaid.NameIn(result), overlaid.Sets, set => set.Set,
-               sets => ChartOf(overlaid, sets), overlay.Subject, reason?.First.Set, reason?.Later.Set)
-           select chart,
-    ]);
+    public TimeCharts? BuildCharts()
+    {
+        TimeChart[] charts =
+        [
+            .. from overlaid in overlay.Conditions
+                .OrderByDescending(overlaid => overlaid.NameIn(result) == reason?.Condition)
+               from chart in TimeCharts.DrawInGroups(result,
+                   table.Columns.Where(column => column.IsControl || column.Condition == overlaid.NameIn(result)),
+                   columns => ChartOf(overlaid, columns), overlay.Subject, reason?.First.Set, reason?.Later.Set)
+               select chart,
+        ];
+        return charts is [] ? null : new(Name, "Schedule error and mean view time", charts);
+    }
 
     /// <summary>Only the upper panes of some <see cref="BuildCharts"/>, with the schedule error.</summary>
     public static TimeCharts ErrorPanesOf(TimeCharts charts) =>
-        new(Tab, "Schedule error over time", [.. charts.Conditions.Select(chart => chart with { Below = [] })]);
+        new(Name, "Schedule error over time", [.. charts.Conditions.Select(chart => chart with { Below = [] })]);
 
     /// <summary>Only the lower panes, with the view time.</summary>
-    public static TimeCharts ViewTimePanesOf(TimeCharts charts) => new(Tab, "Mean view time",
+    public static TimeCharts ViewTimePanesOf(TimeCharts charts) => new(Name, "Mean view time",
         [.. charts.Conditions.Select(chart => chart.Below[0] with { Name = chart.Name })]);
 
     private static string RecoveryText(IntervalEstimate time)
@@ -42,11 +47,19 @@ internal sealed class SchedulePicture(ScenarioResult result, Overlay overlay)
         return time.Censoring is CensoringKind.None ? $"recovers after {seconds}" : $"recovery takes {seconds}";
     }
 
-    private TimeChart ChartOf(OverlaidCondition overlaid, OverlaidSet[] sets)
+    private TimeChart? ChartOf(OverlaidCondition overlaid, Column[] columns)
     {
-        string condition = overlaid.NameIn(result);
-        DrawnSet[] drawn =
-            [.. sets.Select(set => Draw(set, overlaid, condition)).Where(set => set.Line.Points is not [])];
+        (OverlaidSet Set, TimeLine Line)[] lines =
+        [
+            .. from column in columns
+               from set in overlaid.Sets
+               where column.IsControl ? set.IsControl : !set.IsControl && set.Set == column.Set
+               select (set, ColumnRuns.StartLine(table, column, columns)),
+        ];
+        DrawnSet[] drawn = [.. lines.Select(entry => Draw(entry.Set, entry.Line, overlaid))
+            .Where(set => set.Line.Points is not [])];
+        if (drawn is []) return null;
+        OverlaidSet[] sets = Array.ConvertAll(lines, entry => entry.Set);
         Callout?[] callouts = [.. drawn.Select(set => set.RecoveryCallout), .. drawn.Select(set => set.Overshoot)];
         TimeChart errors = new("", "schedule error (s), late is positive", overlaid.From,
             overlaid.Until, [.. drawn.Select(set => set.Line)])
@@ -59,13 +72,15 @@ internal sealed class SchedulePicture(ScenarioResult result, Overlay overlay)
             Notes = [NoteOnLines(sets, drawn.Any(set => set.RecoveryCallout is not null))
                 + Invariant($" Shaded: on schedule (±{Recovery.BandSeconds} s).")],
         };
-        return errors with { Below = [ViewTimePane(overlaid, sets) with { Bands = errors.Bands }] };
+        return errors with { Below = [ViewTimePane(overlaid, lines) with { Bands = errors.Bands }] };
     }
 
-    private TimeChart ViewTimePane(OverlaidCondition overlaid, OverlaidSet[] sets)
+    private TimeChart ViewTimePane(OverlaidCondition overlaid, (OverlaidSet Set, TimeLine Line)[] drawn)
     {
+        OverlaidSet[] sets = Array.ConvertAll(drawn, entry => entry.Set);
         double[] targets = [.. sets.Select(set => set.Target).OfType<double>().Distinct()];
-        TimeLine[] lines = [.. sets.Select(set => LineOf(set, overlaid.PointsOf(set.ViewTimes)))
+        TimeLine[] lines = [.. drawn
+            .Select(entry => entry.Line with { Points = [.. overlaid.PointsOf(entry.Set.ViewTimes)] })
             .Where(line => line.Points is not [])];
         // A stall's views would flatten the others.
         double ceiling = 1.5 * lines.Select(LowerQuartile).Concat(targets).DefaultIfEmpty().Max();
@@ -89,23 +104,16 @@ internal sealed class SchedulePicture(ScenarioResult result, Overlay overlay)
             line.Points.Select(point => point[Value]).Order().ElementAt(line.Points.Count / 4);
     }
 
-    private TimeLine LineOf(OverlaidSet set, IEnumerable<double[]> points)
+    private DrawnSet Draw(OverlaidSet set, TimeLine line, OverlaidCondition overlaid)
     {
-        string name = ArmLabels.WithFlowGoMark(result, set.Set, SweepLabels.InFull(result, set.Set));
-        return new(name, Pen.OfSet(Series.OfSet(result, set.Set, name)), [.. points]);
-    }
+        line = line with { Points = [.. overlaid.PointsOf(set.Errors)] };
+        if (line.Points is [] || set.IsControl) return new DrawnSet(line, RecoveryCallout: null, Overshoot: null);
 
-    private DrawnSet Draw(OverlaidSet set, OverlaidCondition overlaid, string condition)
-    {
-        TimeLine line = LineOf(set, overlaid.PointsOf(set.Errors));
-        if (line.Points is []) return new DrawnSet(line, RecoveryCallout: null, Overshoot: null);
-
+        string condition = overlaid.NameIn(result);
         IntervalEstimate? time = result.OverridesCondition(set.Set, condition) ? null
             : result.Find(Recovery.Time.Name, set.Set, condition)?.Estimate
                 ?? SetRecovery.Measure(result, set.Set, condition)?.Time;
-        string[] labelLines = [line.Name, time is null ? "" : RecoveryText(time),
-            SymptomLabel.InLegend(result, set.Set, condition)];
-        labelLines = Array.FindAll(labelLines, row => row is not "");
+        string[] labelLines = time is null ? [.. line.Label] : [line.Name, RecoveryText(time), .. line.Label.Skip(1)];
         Callout? overshot = OvershootCallout(line, set, condition);
 
         // A recovery whose start varies has no place on the time axis.
@@ -116,7 +124,7 @@ internal sealed class SchedulePicture(ScenarioResult result, Overlay overlay)
         at = Math.Clamp(at, overlaid.From, overlaid.Until);
         Callout recovered =
             new(at, line.ValueAt(at), labelLines, line.Pen, IsMarked: time!.Censoring is CensoringKind.None);
-        return new DrawnSet(line, recovered, overshot);
+        return new DrawnSet(line with { Label = [] }, recovered, overshot);
     }
 
     /// <summary>Points at the overshoot of a set that the Answer's reason names; null for other sets.</summary>

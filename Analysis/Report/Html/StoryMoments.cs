@@ -9,7 +9,7 @@ namespace FlowSim.Analysis.Report.Html;
 /// <param name="Node">The node whose history explains the moment; null if the story does.</param>
 internal sealed record StoryMoment(SimTime At, StoryEvent? StoryEvent = null, string? Node = null);
 
-/// <summary>Finds the moment of a run to which the Replay tab jumps when a cell of "What happened" is
+/// <summary>Finds the moment of a run to which the Replay tab jumps when a cell of the table is
 /// clicked.</summary>
 internal sealed class StoryMoments(PlayedRun played, RecordedTimeline timeline, RunStory story)
 {
@@ -17,7 +17,7 @@ internal sealed class StoryMoments(PlayedRun played, RecordedTimeline timeline, 
 
     private IEnumerable<DivergenceCase> Cases => run.Divergence?.Cases ?? [];
 
-    /// <summary>The moment for each kind of cell, by its <see cref="KeyCell.Event"/>: a finding's code, or the name of
+    /// <summary>The moment for each kind of cell, by its <see cref="Cell.Event"/>: a finding's code, or the name of
     /// a stall or a loss. Kinds that the run does not have are left out.</summary>
     public Dictionary<string, StoryMoment> ListByEvent() => ListStalls().Concat(ListLosses()).Concat(ListFindings())
         .Where(found => found.Moment is not null).DistinctBy(found => found.Event)

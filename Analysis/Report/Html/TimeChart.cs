@@ -3,32 +3,33 @@ using FlowSim.Analysis.Result;
 namespace FlowSim.Analysis.Report.Html;
 
 /// <summary>Charts over time, of which a reader sees one at a time.</summary>
-/// <param name="Name">The tab label.</param>
+/// <param name="Name">Identifies the reader's selections in the address.</param>
 /// <param name="Conditions">A chart for each condition. The first is shown initially.</param>
 internal sealed record TimeCharts(string Name, string Title, IReadOnlyList<TimeChart> Conditions) : Chart
 {
     /// <summary>More lines leave no room for their labels.</summary>
     private const int MaxSets = 8;
 
-    /// <summary>Draws one condition's sets in charts of at most <see cref="MaxSets"/> lines each. The first chart has
-    /// the baseline, the required sets and the best of the others.</summary>
-    public static IEnumerable<TimeChart> DrawInGroups<T>(ScenarioResult result, string condition, IEnumerable<T> sets,
-        Func<T, string> nameOf, Func<T[], TimeChart> draw, params string?[] requiredSets)
+    /// <summary>Draws a table's columns by condition and level, in charts of at most <see cref="MaxSets"/> lines. The
+    /// first chart of each has the baseline, the required sets and the best of the others.</summary>
+    /// <param name="draw">Returns null if some columns have nothing to draw.</param>
+    public static IEnumerable<TimeChart> DrawInGroups(ScenarioResult result, IEnumerable<Column> columns,
+        Func<Column[], TimeChart?> draw, params string?[] requiredSets)
     {
         IEnumerable<string> ranked = result.Decision?.Ranking.Select(placedSet => placedSet.Set) ?? [];
         List<string?> byPriority = [.. result.Sets.Take(1).Union(requiredSets).Union(ranked).Union(result.Sets)];
-        T[] allSets = [.. sets];
-        T[][] groups = [.. allSets.OrderBy(set => byPriority.IndexOf(nameOf(set))).Chunk(MaxSets)];
-        string name = result.Conditions.Count > 1 ? MetricFormatter.Heading(condition) : "";
-        return groups.Select((group, i) =>
-        {
-            TimeChart chart = draw([.. allSets.Intersect(group)]);
-            if (groups.Length == 1) return chart with { Name = name };
-            return chart with { Name = $"{name}, {DescribePart(i, group.Length)}".TrimStart(',', ' ') };
-        });
+        return from same in columns.GroupBy(NameGroup)
+               let parts = same.OrderBy(column => byPriority.IndexOf(column.Set)).Chunk(MaxSets).ToArray()
+               from part in parts.Index()
+               let chart = draw([.. same.Intersect(part.Item)])
+               where chart is not null
+               let count = FormattableString.Invariant(
+                   $"{part.Item.Length} of {same.Count()} sets (part {part.Index + 1})")
+               select chart with { Name = parts.Length == 1 ? same.Key : $"{same.Key}, {count}".TrimStart(',', ' ') };
 
-        string DescribePart(int index, int count) =>
-            FormattableString.Invariant($"{count} of {allSets.Length} sets (part {index + 1})");
+        string NameGroup(Column column) => column.Group is "" && result.Conditions.Count > 1
+            ? MetricFormatter.Heading(column.Condition)
+            : column.Group;
     }
 }
 

@@ -173,7 +173,6 @@ internal sealed class ArmLabels
             AheadOfBaseline = Relabel(decision.Standing.AheadOfBaseline),
             Contrasts = Relabel(decision.Standing.Contrasts),
             EquivalentToCandidate = Relabel(decision.Standing.EquivalentToCandidate),
-            Trailing = Relabel(decision.Standing.Trailing),
         },
         MetricLeads = new(() => [.. decision.MetricLeads.Value.Select(lead =>
             lead with { Set = Relabel(lead.Set), Rivals = Relabel(lead.Rivals), RuledOut = Relabel(lead.RuledOut) })]),

@@ -16,13 +16,6 @@ internal sealed class Places(ScenarioResult result, DisplayNames names)
         let isOfAllSets = sets.Count() == result.Sets.Count && sets.Key is not ""
         select ((isOfAllSets ? "" : names.NameSpan([.. sets])) + sets.Key).Trim());
 
-    /// <summary>The suffix "(not in flow-go)" if that holds for all these scopes, but not for every set; else
-    /// empty.</summary>
-    public string MarkIfNotInFlowGo(IEnumerable<FindingScope> scopes) =>
-        result.Sets.Any(result.IsInFlowGo) && !scopes.Any(scope => result.IsInFlowGo(scope.Set!))
-            ? ArmLabels.NotInFlowGo
-            : "";
-
     /// <summary>The phrase that names a finding's condition and, in a study of a rare cause, its stratum.</summary>
     public static string NameCondition(ScenarioResult result, FindingScope scope) =>
         MetricFormatter.Under(result.ScopeInSamples(scope).Condition ?? result.Conditions[0], result)
@@ -32,7 +25,7 @@ internal sealed class Places(ScenarioResult result, DisplayNames names)
     {
         null => "",
         var cause when scope.LostNodes is null => $" {RareCauseText.NameStratum(cause, scope.Stratum)}",
-        { Screening.Strata.Count: > 1 } => $" predicted to lose {scope.LostNodes} execution nodes",
+        { Screening.Strata.Count: > 1 } => $" with a predicted loss of {scope.LostNodes} execution nodes",
         _ => "",
     };
 

@@ -136,19 +136,13 @@ internal sealed class SetDescriptions(ScenarioResult result)
         static string LastPart(string key) => key[(key.LastIndexOf('.') + 1)..];
     }
 
-    /// <summary>The described sets that some tables name.</summary>
-    public IEnumerable<LabelledLine> NamedIn(IEnumerable<SummaryTable> tables) => tables
-        .SelectMany(table => table.Header.Concat(table.Rows.Select(row => row[0])))
-        .SelectMany(label => label.Split(PlainTable.GroupMark.Text)).Select(SetNameIn)
-        .Intersect(ByName.Keys).Select(name => new LabelledLine(name, ByName[name]));
-
-    /// <summary>Adds a note to the first table for each described set that the tables name.</summary>
-    public IReadOnlyList<SummaryTable> AddNotes(IReadOnlyList<SummaryTable> tables)
-    {
-        if (tables is not [var first, ..]) return [];
-        string[] notes = [.. NamedIn(tables).Select(set => set.InOneText)];
-        return [first with { Notes = [.. notes, .. first.Notes], SetNoteCount = notes.Length }, .. tables.Skip(1)];
-    }
+    /// <summary>A line for each set with a description, and for each proposal of a search.</summary>
+    public IEnumerable<string> ListLines() =>
+    [
+        .. (result.Descriptions?.AsEnumerable() ?? [])
+            .Select(set => $"{result.Arms.FirstOrDefault(arm => arm.Set == set.Key)?.Label ?? set.Key}: {set.Value}"),
+        .. (result.Tune?.Proposals ?? []).Select(proposal => $"{proposal.Set}: {ListChanges(proposal)}"),
+    ];
 
     /// <summary>Whether a text has a name as a whole, and not as part of a longer name or number.</summary>
     private static bool ContainsName(string text, string name) =>

@@ -1,4 +1,3 @@
-using FlowSim.Analysis.Comparison;
 using FlowSim.Analysis.Result;
 
 namespace FlowSim.Analysis.Report;
@@ -36,28 +35,6 @@ internal static class SweepLabels
     public static string[] PartsOf(ScenarioResult result, string set) =>
         [.. (result.NameParts?[set] ?? []).DefaultIfEmpty(set)];
 
-    /// <summary>The swept sets of a scenario that is no upgrade study. One factor is the axis, the next gives the
-    /// series, and the others give panels.</summary>
-    public static StudyArm[] Arms(ScenarioResult result) =>
-    [
-        .. from set in result.Sets
-           let levels = result.LevelsOf(set).ToArray()
-           where levels.Length > 0
-           let axis = levels.First(level =>
-               result.Curve is { } curve ? level.Factor == curve.Axis : level.Kind is not FactorKind.Series)
-           // The user's choices and series come before the environment and node counts.
-           let others = levels.Where(level => level != axis).OrderBy(level => level.Kind >= FactorKind.Environment)
-           select new StudyArm(set, NameLevels(others.Take(1).Select(level => ForAllSets(result, level))), "")
-           {
-               Factors = [axis.ForDisplay, .. others.Skip(1).Select(level => ForAllSets(result, level))],
-               IsInFlowGo = result.IsInFlowGo(set),
-           },
-    ];
-
-    /// <summary>For instance <c>Backup age 2m, Rollout time 6m</c>.</summary>
-    public static string NameLevels(IEnumerable<FactorLevel> levels) => string.Join(", ",
-        levels.Select(level => level.Kind is FactorKind.Series ? level.Text : $"{level.Label} {level.Text}"));
-
     /// <summary>A level inside a sentence, such as <c>backup age 2m</c>.</summary>
     public static string InWords(FactorLevel level) => level.ForDisplay switch
     {
@@ -77,14 +54,6 @@ internal static class SweepLabels
     /// <summary>Some levels of one factor, such as <c>backup age 1m and 2m</c>.</summary>
     public static string ListLevels(FactorLevel[] levels) =>
         WithFactor(levels[0], Strings.Capped(levels.Select(level => level.ForDisplay.Text).Distinct(), "and"));
-
-    /// <summary>For instance <c>from 7 to 16 consensus nodes</c>.</summary>
-    public static string Span(FactorLevel start, FactorLevel end)
-    {
-        if (end.ForDisplay is { Nodes: not null, Label: FactorLevel.OfflineShareLabel })
-            return FormattableString.Invariant($"from {start.ForDisplay.Nodes?.Count ?? 0} to {InWords(end)}");
-        return $"from {WithFactor(start, $"{start.ForDisplay.Text} to {Brief(end)}")}";
-    }
 
     /// <summary>Some levels of a line, with neighbouring numbers as a range: <c>from 1 up to 3 and at 5</c>.</summary>
     /// <param name="nameFirstLevel">Names the first of them; null for its value alone.</param>
@@ -131,38 +100,11 @@ internal static class SweepLabels
             .Where(factorLevel => factorLevel.Factor == level.Factor)
             .ToLookup(factorLevel => factorLevel.Text == level.Text);
         string text = FindCommonText(byIsSameLevel[true]);
-        if (byIsSameLevel[false].Any(other => other.ForDisplay.Text == text)) text += $" (written {level.Text})";
+        if (text != level.Text && byIsSameLevel[false].Any(other => other.ForDisplay.Text == text))
+            text += $" (written {level.Text})";
         return simulated with { Text = text, Nodes = null };
     }
 
     private static string WithFactor(FactorLevel level, string text) =>
         InWords(level.ForDisplay with { Text = text, Nodes = null });
-
-    /// <summary>The labels by set, and by arm under a condition; null without a sweep.</summary>
-    public static Dictionary<string, SweepLabel>? LabelAll(ScenarioResult result)
-    {
-        if (result.Levels.Count == 0) return null;
-        var all = result.Levels.Select(level => level.Set).Distinct()
-            .ToDictionary(set => set, set => Find(result, set)!);
-        foreach (DivergenceArm arm in result.Divergence?.Arms ?? [])
-        {
-            if (!all.TryGetValue(arm.NameWithoutCondition, out SweepLabel? label)) continue;
-            string conditionSuffix = $"@{arm.Condition}";
-            all.TryAdd(arm.Name,
-                label with { Whole = label.Whole + conditionSuffix, Values = label.Values + conditionSuffix });
-        }
-
-        return all;
-    }
-
-    /// <summary>A few sets among which each factor has its smallest and its largest value. Earlier sets are preferred.
-    /// </summary>
-    public static string[] SelectExtremeSets(ScenarioResult result, IEnumerable<string> sets)
-    {
-        var byFactor = sets.SelectMany(set => result.LevelsOf(set), (set, level) => (set, level))
-            .Where(entry => entry.level.Value is not null).GroupBy(entry => entry.level.Factor);
-        return [.. byFactor.SelectMany(factor => (string[])
-            [factor.MinBy(entry => entry.level.Value).set, factor.MaxBy(entry => entry.level.Value).set])
-            .Distinct()];
-    }
 }

@@ -1,6 +1,6 @@
 namespace FlowSim.Analysis.Report;
 
-/// <summary>A label with its text: one row in a report's section Sets, Bounds, Assumptions or Next.</summary>
+/// <summary>A label with its text: a line of a report, such as an event or a bound.</summary>
 internal sealed record LabelledLine(string Label, string Text)
 {
     internal string InOneText => $"{Label}: {Text}";

@@ -36,32 +36,6 @@ internal sealed record SummaryTable(
     [JsonIgnore]
     public IReadOnlyList<Tone> Tones { get; init; } = [];
 
-    /// <summary>How many columns name a row.</summary>
-    internal int LabelColumns { get; init; } = 1;
-
-    /// <summary>The heading above each row, as Results prints it; empty for none.</summary>
-    internal IReadOnlyList<string> Groups { get; init; } = [];
-
-    /// <summary>How many of the first <see cref="Notes"/> describe sets.</summary>
-    internal int SetNoteCount { get; init; }
-
-    /// <summary>The estimate that each cell shows, if any; empty unless it is a sweep's grid in Results.</summary>
-    internal IReadOnlyList<EstimateKey?[]> Keys { get; init; } = [];
-
-    /// <summary>The table with the group headings moved into a second label column.</summary>
-    internal SummaryTable Ungrouped() => Groups is [] ? this : this with
-    {
-        Header = [Header[0], "", .. Header.Skip(1)],
-        Cells = [.. Cells.Zip(Groups, (row, group) =>
-            (RichText[])[row[0], MetricFormatter.InLowerCase(group), .. row.Skip(1)])],
-        LabelColumns = LabelColumns + 1,
-        Groups = [],
-        Keys = [.. Keys.Select(row => (EstimateKey?[])[null, .. row])],
-    };
-
-    /// <summary>The blocks that answers print instead of the rows; empty for a grid.</summary>
-    internal IReadOnlyList<ResultBlock> Blocks { get; init; } = [];
-
     internal Tone ToneOf(int row) => row < Tones.Count ? Tones[row] : Tone.Plain;
 
     /// <summary>The table of a study: metric, unit, a column per set.</summary>

@@ -5,7 +5,7 @@ namespace FlowSim.Analysis.Report;
 /// <summary>Wraps and colours lines for a terminal.</summary>
 internal static class TerminalLines
 {
-    private const int MaxColumns = 100;
+    public const int MaxColumns = 100;
 
     public static int WidthFor(int? columns) => Math.Min(columns ?? MaxColumns, MaxColumns);
 

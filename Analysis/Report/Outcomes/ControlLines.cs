@@ -1,5 +1,5 @@
+using FlowSim.Analysis.Metrics;
 using FlowSim.Analysis.Result;
-using static FlowSim.Analysis.Report.MetricFormatter;
 
 namespace FlowSim.Analysis.Report;
 
@@ -8,8 +8,10 @@ namespace FlowSim.Analysis.Report;
 /// <remarks>An effect is a harm that only the set has, and a change is a measure or a step of the plan that differs
 /// from the control's. A fatal harm is a fork, a halt or a divergence.</remarks>
 /// <param name="outcomes">The outcomes of two samples: first the set, then its control.</param>
-internal sealed class ControlLines(Outcomes outcomes, SetLines lines)
+internal sealed class ControlLines(Outcomes outcomes)
 {
+    private const int MaxMeasures = 3;
+
     private readonly ScopedRuns set = outcomes.Result.Samples[0], control = outcomes.Result.Samples[1];
     private readonly HarmFacts harms = new(outcomes);
     private readonly IReadOnlyList<Mishap> mishaps = outcomes.Result.Control!.Without;
@@ -26,39 +28,44 @@ internal sealed class ControlLines(Outcomes outcomes, SetLines lines)
     private string WithoutMishaps => hasNamedMishaps ? "without" : $"without {NameMishaps()}";
 
     /// <summary>The sentences of the Answer. The shared harms come first if one is fatal, and otherwise last.</summary>
-    public IEnumerable<RichText?> Write()
+    public IEnumerable<OutcomeLine> Write()
     {
         // A long stall that both have must not hide a shorter one that only the set has.
         Fact[] effects = ListHarms(areShared: false), shared = ListHarms(areShared: true);
         MeasureFacts measures = new(outcomes.Result, effects);
         Fact[] measureFacts = [.. measures.ListMeasures()], steps = [.. measures.ListSteps()];
-        Fact[] changes = [.. measureFacts.Concat(steps).Where(fact => HasChanged(fact, [.. measureFacts, .. steps]))];
+        Fact[] values = [.. measureFacts, .. steps], changes = Array.FindAll(values, fact => HasChanged(fact, values));
 
         // Beside an effect, a reader wonders whether the plan still went through.
-        Fact[] keptSteps = [.. steps.Except(changes)
-            .Where(step => step.Scope == set.Scope && (step.Size is null || effects is not []))];
-        Fact[] fates = [.. FateFacts.List(outcomes.Result).Where(fate => fate.Scope == set.Scope)];
-        if (effects.Concat(shared).Any(fact => fact.IsFatal))
-        {
-            (effects, shared, fates) = (DropSlight(effects), DropSlight(shared), DropSlight(fates));
-            (changes, keptSteps) = ([], []);
-        }
-
+        IEnumerable<Fact> keptSteps = steps.Except(changes)
+            .Where(step => step.Scope == set.Scope && (step.Size is null || effects is not []));
+        Fact[] all = [.. effects, .. shared];
+        shared = Array.FindAll(shared, fact => fact.MattersAmong(all));
         bool failsAnyway = shared.Any(fact => fact.IsFatal);
         if (failsAnyway) yield return DescribeShared(shared);
-        else if (effects is [] && !changes.Intersect(measureFacts).Any()) yield return DescribeNoEffect();
-        foreach (Fact effect in effects) yield return Describe(effect, FindCounterpart(effect, ControlHarms));
-        foreach (Fact change in changes)
-            yield return Describe(change, FindCounterpart(change, [.. measureFacts, .. steps]));
-        foreach (Fact fate in fates) yield return Describe(fate, null);
-        foreach (Fact step in keptSteps) yield return Describe(step, null);
-        foreach (Fact avoided in ControlHarms.Where(fact => fact.IsFatal
-            && !effects.Concat(shared).Any(effect => effect.Topic == fact.Topic)))
-            yield return $"Only without {NameMishaps()}, {lines.DescribeFacts([avoided])}.";
-        if (!failsAnyway) yield return DescribeShared(shared);
-    }
+        else if (effects is [] && !changes.Intersect(measureFacts).Any()) yield return new(DescribeNoEffect(), []);
 
-    private static Fact[] DropSlight(Fact[] facts) => Array.FindAll(facts, fact => !OutcomeComparison.IsSlight(fact));
+        // Beside a harm, the first measure that changed stands for the others, which the table has.
+        int measureCount = effects is [] ? MaxMeasures : 1;
+
+        // A latency's lasting change comes first, and its median over the whole run would only repeat that.
+        Fact[] toldMeasures = [.. changes.Where(fact => fact.IsMeasure)
+            .DistinctBy(fact => PeriodMetrics.WithoutPeriod(fact.Metric ?? fact.Topic)).Take(measureCount)];
+        Fact[] told =
+        [
+            .. effects, .. changes.Where(fact => !fact.IsMeasure || toldMeasures.Contains(fact)),
+            .. FateFacts.List(outcomes.Result).Where(fate => fate.Scope == set.Scope), .. keptSteps,
+        ];
+        foreach (Fact fact in told.Where(fact => fact.MattersAmong(all)))
+        {
+            Fact? other = FindCounterpart(fact, changes.Contains(fact) ? values : ControlHarms);
+            yield return OutcomeLine.Sentence(Describe(fact, other), fact);
+        }
+
+        foreach (Fact avoided in ControlHarms.Where(fact => fact.IsFatal && all.All(harm => harm.Topic != fact.Topic)))
+            yield return OutcomeLine.Sentence($"only without {NameMishaps()}, {avoided.Tell()}");
+        if (!failsAnyway && shared is not []) yield return DescribeShared(shared);
+    }
 
     private Fact[] ListHarms(bool areShared) =>
     [
@@ -89,7 +96,7 @@ internal sealed class ControlLines(Outcomes outcomes, SetLines lines)
     private bool HasChanged(Fact measure, Fact[] all) => measure.Scope == set.Scope && !measure.IsMinor
         && FindCounterpart(measure, all)?.LikenessKey != measure.LikenessKey;
 
-    /// <summary>A sentence on a fact, with the control's value in parentheses if there is one.</summary>
+    /// <summary>A clause on a fact, with the control's value in parentheses if there is one.</summary>
     /// <param name="other">The control's counterpart; null for none.</param>
     private RichText Describe(Fact fact, Fact? other)
     {
@@ -103,40 +110,39 @@ internal sealed class ControlLines(Outcomes outcomes, SetLines lines)
             { Size: { } size } => size.WithoutUpTo().Words,
             _ => null,
         };
-        if (controlValue is null) return Capitalized(lines.DescribeFacts([fact])) + ".";
+        if (controlValue is null) return fact.Tell();
 
         // The fact may have its own parenthesis.
         string detail = fact.Sequel is { Kind: SequelKind.Aside } aside ? $"{aside.Words}; " : "";
         if (detail is not "") fact = fact with { Sequel = null };
-        return Capitalized(lines.DescribeFacts([fact], RichText.Say($" ({detail}{controlValue} {WithoutMishaps})")))
-            + ".";
+        return fact.Tell(RichText.Say($" ({detail}{controlValue} {WithoutMishaps})"));
     }
 
     private RichText DescribeNoEffect()
     {
         (int affected, int runs) = (outcomes.Result.Control!.RunsWithMishap, outcomes.Result.Outcomes[0].Runs);
         if (affected == 0) return $"No run had {NameMishaps()}, so their effect is unknown.";
-        RichText verdict = $"No clear harm came from {NameMishaps()}"
-            + (affected < runs ? RichText.Say($", which at most {affected} of {runs} runs had") : "");
-        if (outcomes.Result.Outcomes.Select(sample => sample[OutcomeValue.MedianLatency]).ToArray()
-            is not [{ } time, { } other]) return verdict + ".";
-        string latency = new SampleWaits(outcomes.Result).Median!.DisplayName;
-        return verdict + RichText.Say($": {latency} was {time.Format()} ({other.Format()} without).");
+        return $"No clear harm came from {NameMishaps()}"
+            + (affected < runs ? RichText.Say($", which at most {affected} of {runs} runs had.") : ".");
     }
 
-    /// <summary>One sentence on the harms that the control has too. Only a fatal harm keeps its details.</summary>
-    private RichText? DescribeShared(Fact[] shared)
+    /// <summary>One sentence on the harms that the control has too, with the larger size. Only a fatal harm keeps its
+    /// cause.</summary>
+    private OutcomeLine DescribeShared(Fact[] shared) => OutcomeLine.Sentence(
+        $"{(hasNamedMishaps ? "either way" : $"with or {WithoutMishaps}")}, "
+        + RichText.Join("; ", shared.Select(fact => WithoutDifferences(fact).Tell())), shared);
+
+    /// <summary>A shared harm without the details that the control's may lack.</summary>
+    private Fact WithoutDifferences(Fact harm)
     {
-        if (shared is []) return null;
-        IEnumerable<RichText> clauses =
-            from fact in shared
-            let other = FindCounterpart(fact, ControlHarms)!
-            let runs = fact.Count!.Share < 1 && fact.RunsPhrase == other.RunsPhrase ? fact.RunsPhrase : ""
-            let sequel = fact.Sequel is { IsInline: true } ? null : fact.Sequel
-            let brief = fact with { Cause = "", RunsPhrase = runs, Sequel = sequel }
-            let whole = fact.DivergedRole is null || HaveSimilarSize(fact, other) ? fact : fact with { Sequel = null }
-            select lines.DescribeFacts([fact.IsFatal ? whole : brief, other]);
-        return $"{(hasNamedMishaps ? "Either way" : $"With or {WithoutMishaps}")}, {RichText.Join("; ", clauses)}.";
+        Fact other = FindCounterpart(harm, ControlHarms)!;
+        return harm with
+        {
+            Clause = harm.Size?.Value < other.Size?.Value ? other.Clause : harm.Clause,
+            RunsPhrase = harm.RunsPhrase == other.RunsPhrase ? harm.RunsPhrase : "",
+            Cause = harm.IsFatal && harm.Cause == other.Cause ? harm.Cause : "",
+            Sequel = harm.Sequel == other.Sequel ? harm.Sequel : null,
+        };
     }
 
     private string NameMishaps()

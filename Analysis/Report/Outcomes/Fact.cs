@@ -1,14 +1,14 @@
 using System.Diagnostics.CodeAnalysis;
+using FlowSim.Analysis.Measures;
 using FlowSim.Analysis.Result;
 
 namespace FlowSim.Analysis.Report;
 
 /// <summary>One thing that happened in the runs of one set and condition, such as a stall, with the pieces of text that
-/// report it. Facts of different sets are alike if their <see cref="LikenessKey"/> is equal, and then share a
-/// clause.</summary>
-/// <param name="Topic">What it is about, as a clause without values, such as <c>the chain stalled</c>.</param>
-/// <param name="Say">Words some alike facts as one clause, which holds for each of them.</param>
-internal sealed record Fact(FindingScope Scope, string Topic, Func<Fact[], RichText> Say)
+/// report it.</summary>
+/// <param name="Topic">What it is about, as a clause without values, such as <c>nodes diverged</c>.</param>
+/// <param name="Clause">What happened, with its size.</param>
+internal sealed record Fact(FindingScope Scope, string Topic, RichText Clause)
 {
     /// <summary>How grave a harm is; null for a measure or an achievement, which is no harm.</summary>
     public OutcomeRank? Rank { get; init; }
@@ -19,10 +19,6 @@ internal sealed record Fact(FindingScope Scope, string Topic, Func<Fact[], RichT
 
     /// <summary>The stalls or pauses of one stage that it reports; null for any other fact.</summary>
     public StageStalls? Stalls { get; init; }
-
-    /// <summary>What follows the label to say where it is largest, such as <c> was longest</c>; null if it has no
-    /// superlative of its own.</summary>
-    public string? Superlative { get; init; }
 
     /// <summary>How large it was, such as a stall's length; null if it has no size.</summary>
     public FormattedValue? Size { get; init; }
@@ -55,17 +51,14 @@ internal sealed record Fact(FindingScope Scope, string Topic, Func<Fact[], RichT
     /// <summary>Whether it is told only if no graver topic differs.</summary>
     public bool IsMinor { get; init; }
 
+    /// <summary>Whether it says what became of nodes that were offline, restored, late or new.</summary>
+    public bool IsFate { get; init; }
+
     /// <summary>Whether it is about nodes that the file singles out, and so is told even beside a fatal harm.</summary>
     public bool IsRequested { get; init; }
 
     /// <summary>Whether it only says that nodes came back as scheduled, and caught up within a minute.</summary>
     public bool IsQuickReturn { get; init; }
-
-    /// <summary>Whether it is a healthy value, which is reported after everything else.</summary>
-    public bool IsTypical { get; init; }
-
-    /// <summary>Whether it holds until the runs end, so that it is reported even beside a stall.</summary>
-    public bool IsLasting { get; init; }
 
     /// <summary>Whether the fact occurs only in runs that halted.</summary>
     public bool AccompaniesHalt { get; init; }
@@ -73,16 +66,39 @@ internal sealed record Fact(FindingScope Scope, string Topic, Func<Fact[], RichT
     /// <summary>Whether it is a step of the plan, such as the activation.</summary>
     public bool IsStep { get; init; }
 
-    /// <summary>Whether the fact is a fork, a halt or a divergence (the gravest ranks, which sort first), beside which
-    /// lesser facts hardly matter. False without a rank, and for mere exposure to divergence.</summary>
-    public bool IsFatal => Rank <= OutcomeRank.Divergence && Finding?.Rule.Concern is not Concern.Exposure;
+    /// <summary>Whether the fact is a fork, an incorrect seal, a halt or a divergence.</summary>
+    public bool IsFatal => Rank <= OutcomeRank.Divergence;
 
-    /// <summary>Whether it is a plain measured value, such as a latency, which the table "What happened" has
-    /// too.</summary>
-    public bool IsMeasure => Rank is null && !IsStep && !IsRequested;
+    /// <summary>Whether it is a plain measured value, such as a latency.</summary>
+    public bool IsMeasure => Rank is null && !IsStep && !IsFate;
 
-    /// <summary>Equal for the facts that one clause can tell.</summary>
+    /// <summary>Whether its set's line has it, however many graver facts come first.</summary>
+    public bool IsAlwaysTold => IsFatal || Finding?.Rule.Mention is Mention.Always || Stalls?.Longest.IsSymptom is true;
+
+    /// <summary>Equal for facts that do not differ clearly.</summary>
     public string LikenessKey => string.Join('|', Topic, Label, Grade, RunsPhrase, Cause, Sequel?.Text);
+
+    public Fact WithoutCause => this with { Cause = "" };
+
+    /// <summary>The whole clause, with the count of runs and the cause.</summary>
+    /// <param name="where">The sets and conditions, after a space.</param>
+    public RichText Tell(RichText? where = null) => Sequel is { IsInline: true }
+        ? Clause + RunsPhrase + Sequel.Text + where + Cause : Clause + RunsPhrase + where + Cause + Sequel?.Text;
+
+    /// <summary>Whether it is worth telling beside the other facts of its set. Beside a fatal one, a latency or a short
+    /// stall would only distract, and so would what a halt explains.</summary>
+    public bool MattersAmong(IReadOnlyCollection<Fact> facts)
+    {
+        if (IsFatal || !facts.Any(other => other.IsFatal)) return true;
+        int haltedRuns = facts.Where(other => other.Rank is OutcomeRank.Halt).Max(halt => halt.Count?.Runs) ?? 0;
+        return Rank switch
+        {
+            null => IsRequested,
+            OutcomeRank.Stall => Size!.Value >= Stall.OutageSeconds,
+            OutcomeRank.Losses => !AccompaniesHalt && Count?.Runs > haltedRuns,
+            _ => !AccompaniesHalt,
+        };
+    }
 
     /// <summary>Sorts facts by size and sets their <see cref="Grade"/>. A new grade starts where a fact is smaller than
     /// the largest of the current grade by over a factor, or is censored differently.</summary>
@@ -95,23 +111,5 @@ internal sealed record Fact(FindingScope Scope, string Topic, Func<Fact[], RichT
 
         bool StartsNewGrade(Fact top, Fact fact) =>
             top.Size?.Value > factor * fact.Size?.Value + slack || top.Size?.Censoring != fact.Size?.Censoring;
-    }
-
-    /// <summary>The size of the worst run among alike facts.</summary>
-    public static RichText SayLargest(Fact[] alike) =>
-        FormattedValue.Largest(alike.Select(fact => fact.Size!)).WordsWithoutIdleUpTo;
-
-    /// <summary>Like <see cref="SayLargest"/>, for a clause such as "reached …" that already implies a maximum. It has
-    /// "up to" only if the sets differ.</summary>
-    public static RichText SayPeak(Fact[] alike) =>
-        FormattedValue.Largest(alike.Select(fact => fact.Size!.WithoutUpTo())).WordsWithoutIdleUpTo;
-
-    /// <summary>The typical size of alike facts: one value, or the ends of their narrow range.</summary>
-    public static RichText SayTypical(Fact[] alike)
-    {
-        FormattedValue low = alike.MinBy(fact => fact.Size!.Value)!.Size!,
-            high = alike.MaxBy(fact => fact.Size!.Value)!.Size!;
-        if (low.Words.Equals(high.Words) || low.Censoring is not Statistics.CensoringKind.None) return low.Words;
-        return (low.Notation.Unit == high.Notation.Unit ? low.Number : low.Words) + " to " + high.Words;
     }
 }

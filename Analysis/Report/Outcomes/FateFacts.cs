@@ -24,7 +24,7 @@ internal static class FateFacts
         group (sample, nodes) by nodes.Key into same
         orderby same.Key descending
         let fatesByScope = same.ToDictionary(entry => entry.sample.Scope, entry => entry.nodes)
-        from fact in Fact.AssignGrades(same.Select(entry => Describe(entry.sample, fatesByScope)), CatchUpFactor)
+        from fact in Fact.AssignGrades(same.Select(entry => Describe(entry.sample, entry.nodes)), CatchUpFactor)
         let catchUp = fatesByScope[fact.Scope].LongestCatchUp
         select fact with { Size = catchUp is { } seconds ? FormattedValue.Duration(seconds) : null };
 
@@ -59,14 +59,12 @@ internal static class FateFacts
         && allFates.Any(other => other.Key.Kind == nodes.Key.Kind && other.Key.IsRandom
             && !IsReported(other, allFates));
 
-    private static Fact Describe(SampleOutcomes sample, Dictionary<FindingScope, FateText> fatesByScope)
+    private static Fact Describe(SampleOutcomes sample, FateText text)
     {
-        FateText text = fatesByScope[sample.Scope];
         bool hasCaughtUp = text.Key.Ending is FateEnding.CaughtUp;
-        return new(sample.Scope, text.Topic, alike => FateText.Merge(alike.Select(fact => fatesByScope[fact.Scope]))
-            .Clause())
+        return new(sample.Scope, text.Topic, text.Clause())
         {
-            Superlative = " last",
+            IsFate = true,
 
             // This size serves only for grading. It has a floor, as shorter times do not differ in any way that
             // matters.

@@ -8,8 +8,7 @@ using static FlowSim.Analysis.Report.RichText;
 namespace FlowSim.Analysis.Report;
 
 /// <summary>Lists the harms of each sample (the runs of one set and condition) as facts. They come from the findings
-/// about the network, the unsealed transactions and the stalls. Facts of similar size get the same grade, so that one
-/// clause can tell them for several sets.</summary>
+/// about the network, the unsealed transactions and the stalls. Facts of similar size get the same grade.</summary>
 internal sealed class HarmFacts(Outcomes outcomes)
 {
     private const string StallTopic = "the chain was interrupted";
@@ -26,10 +25,13 @@ internal sealed class HarmFacts(Outcomes outcomes)
     public static double SizeFactorOf(OutcomeRank? rank) =>
         rank is OutcomeRank.Losses ? LossFactor : HarmFindings.DistinctSizeRatio;
 
-    /// <summary>All harms, the most severe first.</summary>
-    public IEnumerable<Fact> List() => outcomes.Reported.SelectMany(ListFacts).Concat(ListUnsealed())
-        .Concat(Fact.AssignGrades(ListStalls().Select(Describe), HarmFindings.DistinctSizeRatio))
-        .OrderBy(fact => fact.Rank);
+    /// <summary>All harms, the most severe first. Running the wrong rules is none, unless nodes diverge.</summary>
+    public IEnumerable<Fact> List() => outcomes.Reported.Where(finding => finding.Rule.Concern is not Concern.Exposure)
+        .SelectMany(ListFacts).Concat(ListUnsealed()).Concat(ListStalls()).OrderBy(fact => fact.Rank);
+
+    private IEnumerable<Fact> ListStalls() => Fact.AssignGrades(
+        result.Outcomes.SelectMany(sample => ChooseStalls([.. sample.Stalls])).Select(Describe),
+        HarmFindings.DistinctSizeRatio);
 
     /// <summary>Counts the transactions that stayed unsealed, unless a finding does or the Answer gives a verdict. A
     /// finding on a halt or an overload explains such transactions, but does not count them.</summary>
@@ -40,12 +42,12 @@ internal sealed class HarmFacts(Outcomes outcomes)
         let counts = runs.Select(run => FormattedValue.Count(run.Value))
         let count = new RunCount(runs.Length, sample.Runs, null)
         select new Fact(sample.Scope, "transactions stayed unsealed",
-            alike => Say($"{Fact.SayLargest(alike)} transactions stayed unsealed"))
+            Say($"{FormattedValue.Largest(counts).WordsWithoutIdleUpTo} transactions stayed unsealed"))
         {
             Rank = OutcomeRank.Losses,
             Size = FormattedValue.Largest(counts),
             Count = count,
-            RunsPhrase = NameRuns(count, countsEvenIfAll: false),
+            RunsPhrase = NameRuns(count),
             Metric = TransactionHarm.Slow.Name,
         },
         LossFactor);
@@ -68,11 +70,10 @@ internal sealed class HarmFacts(Outcomes outcomes)
         bool hasDetail = occurrences is [{ Detail: not null, Label: null, IsTrendOnly: false }]
             && rule.ClauseWithSize?.Invoke(occurrences) is null && rule.Severity is not FindingSeverity.Error;
 
-        // A verdict, or an outcome that stops the plan (FailedPlan or graver), always gets its count of runs as
-        // evidence. Elsewhere the count is omitted if all runs are affected.
-        bool needsCount =
-            rule.Rank <= OutcomeRank.FailedPlan || (result.AsksVerdict && finding.Code is not LossFindings.Code);
-        Fact fact = new(scope, MarkIfLate(rule.Label!), SayAlike)
+        RichText clause = ProblemLabels.Describe(finding, occurrences).WithOpening(MarkIfLate);
+        if (ProblemLabels.IsAboutOneRun(result)) clause += ProblemLabels.DescribeOnset(rule, occurrences);
+        string topic = rule.Rank is OutcomeRank.Halt ? CountedRate.Halts.Event : rule.Label!;
+        Fact fact = new(scope, MarkIfLate(topic), clause)
         {
             Rank = rule.Rank,
             Finding = finding,
@@ -82,7 +83,7 @@ internal sealed class HarmFacts(Outcomes outcomes)
             Count = count,
             AccompaniesHalt =
                 occurrences.All(occurrence => occurrence.Runs is [_, ..] runs && runs.All(run => run.IsHalted)),
-            RunsPhrase = NameRuns(count, countsEvenIfAll: needsCount),
+            RunsPhrase = NameRuns(count),
             Cause = rule.Reason?.Invoke(occurrences) ?? AffectedRuns.CauseClause(occurrences) ?? "",
             Sequel = hasDetail ? Sequel.Aside(occurrences[0].Detail!.Text) : rule.Sequel?.Invoke(occurrences),
             Metric = result.Divergence is null ? null : rule.Rate?.Metric,
@@ -91,30 +92,31 @@ internal sealed class HarmFacts(Outcomes outcomes)
 
         // A late finding occurred only after the period that rates count.
         string MarkIfLate(string what) => InLowerCase(finding.IsLate ? LateFindings.Label(what) : what);
-
-        RichText SayAlike(Fact[] alike)
-        {
-            Occurrence[] all = [.. finding.Occurrences
-                .Where(occurrence => alike.Any(other => other.Scope == result.ScopeInSamples(occurrence.Scope)))];
-            RichText what = ProblemLabels.Describe(finding, all).WithOpening(MarkIfLate);
-            return ProblemLabels.IsAboutOneRun(result) ? what + ProblemLabels.DescribeOnset(rule, all) : what;
-        }
     }
 
-    /// <summary>Adds how many nodes diverged, which may differ even between sets whose runs all diverge.</summary>
+    /// <summary>Adds why nodes diverged, and how many: of the starts whose rate decides, or else per run.</summary>
     private Fact WithDivergedNodes(Fact fact)
     {
-        if (result.FindArm(fact.Scope) is not { RunsWithDivergence.Events: > 0 } arm) return fact;
+        if (fact.Finding!.IsLate || result.FindArm(fact.Scope) is not { RunsWithDivergence.Events: > 0 } arm)
+            return fact;
         RoleDivergence role = FindRoleHarmedByMishaps(arm) ?? DivergenceValues.LeadingRole(result.Divergence!, arm);
         FormattedValue nodes = DivergenceValues.PerUpgrade(arm, role);
-        string averageNote = arm.Runs > 1 ? " on average" : "";
+        string[] starts = [.. result.RankingMetricsAsWritten.Select(CountedRate.Of)
+            .Where(rate => rate?.Rate is not null && rate.CountIn(arm)?.Events > 0).Select(rate => rate!.Words(arm))];
+        string? size = starts is not [] ? Strings.Joined(starts, "and") : null;
 
-        // Where nodes keep diverging or rejoining, the counts depend on how long they were observed.
-        averageNote += FindRejoins(result, arm) is { } rejoins
-            ? $", and {rejoins.Words(arm)}, over {PeriodText.Length(result.Divergence!)}"
-            : PeriodText.Over(result.Divergence!, [arm]);
-        Sequel count = Sequel.Aside($"{nodes} {Strings.NodesOf(role.Role)}{averageNote}");
-        return fact with { Size = nodes, DivergedRole = role.Role, Sequel = count };
+        // A verdict compares the diverged execution nodes itself, if they decide.
+        if (!result.JudgesMetrics || role.Role is not Role.Execution)
+            size ??= $"{nodes} {Strings.NodesOf(role.Role)}{(arm.Runs > 1 ? " on average" : "")}";
+        CommonestCause? cause = CommonestCause.FindBySet(result.Divergence! with { Arms = [arm] })
+            .FirstOrDefault(found => found.Role == role.Role);
+        return fact with
+        {
+            Size = nodes,
+            DivergedRole = role.Role,
+            Sequel = size is null ? null : Sequel.Aside(size),
+            Cause = cause is null ? "" : CauseOfDivergence.Because(cause),
+        };
     }
 
     /// <summary>An arm's counts for the role of which clearly more nodes diverge in the set than in its control; null
@@ -128,48 +130,6 @@ internal sealed class HarmFacts(Outcomes outcomes)
                 role.Nodes.Events > HarmFindings.DistinctSizeRatio * (without?.Find(role.Role)?.Nodes.Events ?? 0))
             .Take(1).Select(role => arm.Find(role.Role)).FirstOrDefault(role => role?.Nodes.Events > 0);
     }
-
-    /// <summary>The rate of diverged rejoins, if it is worth reporting: some diverged, and there are more rejoins than
-    /// runs. Null also if the study reports the risk per exposed start instead, which does not depend on the
-    /// window.</summary>
-    public static CountedRate? FindRejoins(ScenarioResult result, DivergenceArm arm)
-    {
-        CountedRate rejoins = CountedRate.Of(RateMetrics.Rejoin.Metric.Name)!;
-        if (rejoins.CountIn(arm) is not { Events: > 0 } count || count.Total <= arm.Runs) return null;
-        return ReportedMetrics.OfUpgrade(result).Contains(rejoins.Metric) ? rejoins : null;
-    }
-
-    /// <summary>Chooses the stalls to report. Each sample's come from <see cref="ChooseStalls"/>. Where samples are
-    /// told side by side, a stall that is reported for only one would seem specific to it, so two corrections follow. A
-    /// sample's longest stall is also reported for every sample that stalled as long in that stage, and a lesser stall
-    /// of under a minute that all samples have is left to the table.</summary>
-    /// <remarks>Sealing stalls for 40 s in sets A and B, and finalization for 5 min in B alone. On its own, B would
-    /// report only the 5 min. As the 40 s are A's longest stall, they are reported for B too.</remarks>
-    private IEnumerable<StageStalls> ListStalls()
-    {
-        StageStalls[][] chosenBySample =
-            [.. result.Outcomes.Select(sample => ChooseStalls([.. sample.Stalls]).ToArray())];
-        if (chosenBySample.Length < 2 || result.AsksVerdict || result.Control is not null)
-            return chosenBySample.SelectMany(stalls => stalls);
-        StageStalls[] all =
-            [.. result.Outcomes.SelectMany(sample => sample.Stalls).Where(stalls => !stalls.Longest.IsHalt)];
-        StageStalls[] longest = [.. chosenBySample.SelectMany(stalls => stalls.Take(1))];
-        IEnumerable<StageStalls> equallyLong = all.Where(stalls =>
-            (stalls.Longest.IsIndependent || IsInAllSamples(stalls)) && longest.Any(other => IsAsLong(stalls, other)));
-        IEnumerable<StageStalls> lesser = chosenBySample.SelectMany(stalls => stalls.Skip(1))
-            .Where(stalls => stalls.Size.Value >= Stall.OutageSeconds || !IsInAllSamples(stalls));
-        return longest.Concat(lesser).Concat(equallyLong)
-            .DistinctBy(stalls => (stalls.Scope, stalls.Stage, stalls.IsPlanned));
-
-        bool IsInAllSamples(StageStalls stalls) =>
-            all.Count(other => IsAsLong(stalls, other) && IsAsLong(other, stalls)) == chosenBySample.Length;
-    }
-
-    /// <summary>Whether <paramref name="stalls"/> is of the same stage and kind (planned or not) as the other, and not
-    /// clearly shorter.</summary>
-    private static bool IsAsLong(StageStalls stalls, StageStalls other) =>
-        (stalls.Stage, stalls.IsPlanned) == (other.Stage, other.IsPlanned)
-        && HarmFindings.DistinctSizeRatio * stalls.Size.Value >= other.Size.Value;
 
     /// <summary>A sample's stalls to report, the longest first: its longest unplanned stall, its longest planned pause,
     /// and each stall of half a minute or more with a further cause. Any stall under half as long as the longest is
@@ -197,15 +157,14 @@ internal sealed class HarmFacts(Outcomes outcomes)
     public Fact Describe(StageStalls stalls)
     {
         string label = StallText.Label([stalls]);
-        return new(stalls.Scope, StallTopic, alike => Say($"{label} for {Fact.SayLargest(alike)}"))
+        return new(stalls.Scope, StallTopic, Say($"{label} for {stalls.Size.WordsWithoutIdleUpTo}"))
         {
             Rank = OutcomeRank.Stall,
             Label = label,
             Stalls = stalls,
-            Superlative = " longest",
             Size = stalls.Size,
             Count = stalls.Count,
-            RunsPhrase = NameRuns(stalls.Count, countsEvenIfAll: result.AsksVerdict),
+            RunsPhrase = NameRuns(stalls.Count),
             Cause = StallText.Because(stalls),
             Sequel = StallText.SequelOf(stalls),
             // The metric to suggest for comparing sets by this stall.
@@ -218,12 +177,8 @@ internal sealed class HarmFacts(Outcomes outcomes)
         };
     }
 
-    /// <summary>For instance <c> in 3 of 10 runs</c>; empty where the count says nothing.</summary>
-    private string NameRuns(RunCount count, bool countsEvenIfAll)
-    {
-        bool isImplied = count.OfRuns == 1 || (!countsEvenIfAll && count.Runs == count.OfRuns);
-        if (result.RareCause is null && isImplied) return "";
-        return Say($" in {(count.IsLowerBound ? "at least " : "")}{count.Runs} of {Strings.Count(count.OfRuns, "run")}")
+    /// <summary>For instance <c> in 3 of 10 runs</c>; empty for the only run.</summary>
+    private string NameRuns(RunCount count) => result.RareCause is null && count.OfRuns == 1 ? ""
+        : Say($" in {(count.IsLowerBound ? "at least " : "")}{count.Runs} of {Strings.Count(count.OfRuns, "run")}")
             .Text;
-    }
 }

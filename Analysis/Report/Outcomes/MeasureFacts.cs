@@ -34,95 +34,83 @@ internal sealed class MeasureFacts(ScenarioResult result, Fact[] harms)
     [
         .. ListScheduleRecoveries(), .. ListWaits(), .. ListLostViews(), .. ListTimeouts(),
         .. TypicalTime.ToFacts(Times(OutcomeValue.BurstRecovery).Where(time => time.Median.Value > 0),
-            "the backlog of the burst", " lasted longest", time => Say($"the backlog outlasted the burst by {time}")),
+            "the backlog of the burst",
+            time => Say($"the backlog outlasted the burst by {time}")),
     ];
 
     public IEnumerable<Fact> ListSteps()
     {
-        Fact[] activations = TypicalTime.ToFacts(Times(Activation), "the upgrade activated", " latest",
-            time => Say($"the upgrade activated at {time}"));
-        Fact[] rollouts = TypicalTime.ToFacts(Times(RolloutLength), "the rollout", " took longest",
-            time => Say($"the rollout took {time}"));
-        Fact[] recoveries = TypicalTime.ToFacts(Times(FallbackEnd), "epoch fallback mode ended", " latest",
-            time => Say($"epoch fallback mode ended at {time}"));
+        Fact[] rollouts =
+            TypicalTime.ToFacts(Times(RolloutLength), "the rollout ended", time => Say($"the rollout took {time}"));
 
         // The rollouts of different plans always differ a little.
         bool isMinor = DifferInSize(rollouts) && rollouts[0].Size!.Value < 2 * rollouts[^1].Size!.Value;
-        return
+        Fact[] steps =
         [
-            .. activations, .. rollouts.Select(fact => fact with { IsMinor = isMinor }), .. recoveries,
+            .. ListMoments(Activation, "the upgrade activated"),
+            .. rollouts.Select(fact => fact with { IsMinor = isMinor }),
+            .. ListMoments(FallbackEnd, "epoch fallback mode ended"),
             .. ListSwitchovers(),
         ];
+        return steps.Select(step => step with { IsStep = true });
+
+        Fact[] ListMoments(OutcomeValue name, string topic) =>
+            TypicalTime.ToFacts(Times(name), topic, time => Say($"{topic} at {time}"));
     }
 
     private IEnumerable<TypicalTime> Times(OutcomeValue name) => TypicalTime.List(result, name);
 
-    /// <summary>The times to return to the epoch's schedule. One that ended is minor if it was short, or if client
-    /// latencies were measured.</summary>
+    /// <summary>The times to return to the epoch's schedule, unless a stall explains them. One that ended is minor if
+    /// it was short, or if client latencies were measured.</summary>
     private IEnumerable<Fact> ListScheduleRecoveries() => TypicalTime.ToFacts(
             PlanSteps.HasScheduleRecovery(result) ? Times(ScheduleRecovery) : [],
-            "the return to schedule", " took longest", time => Say($"the return to schedule took {time}"))
+            "the return to schedule",
+            time => Say($"the return to schedule took {time}"))
+        .Where(fact => !harms.Any(harm => harm.Scope == fact.Scope && harm.Rank is OutcomeRank.Stall))
         .Select(fact => fact.Size!.Censoring is not Statistics.CensoringKind.None ? MarkAsUnfinished(fact) : fact with
         {
-            Grade = fact.Grade + 1,
             IsMinor = fact.Size.Value <= PlanSteps.MinRecoverySeconds || waits.Finality is not null,
         });
 
-    /// <summary>Gives the sets that did not return to schedule one clause and the worst grade. Their times only say how
-    /// soon the runs ended.</summary>
+    /// <summary>Turns a time that only says how soon the runs ended into a harm.</summary>
     private Fact MarkAsUnfinished(Fact recovery)
     {
+        const string Clause = "the epoch's schedule had not recovered by the end";
         SampleValue times = result.OutcomesOf(recovery.Scope)![ScheduleRecovery]!;
-        return recovery with
+        int runs = times.ByRun.Count(run => run.Value.Censoring is not Statistics.CensoringKind.None),
+            ofRuns = times.ByRun.Count();
+        return new(recovery.Scope, Clause, Clause)
         {
-            Grade = 0,
-            IsLasting = true,
-            Say = _ => "the epoch's schedule had not recovered by the end",
-            RunsPhrase = times.ByRun.All(run => run.Value.Censoring is not Statistics.CensoringKind.None)
-                ? "" : " in some runs",
+            Rank = OutcomeRank.Losses,
+            Count = new RunCount(runs, ofRuns, null),
+            RunsPhrase = ofRuns == 1 ? "" : Say($" in {runs} of {ofRuns} runs").Text,
+            Metric = recovery.Metric,
         };
     }
 
-    /// <summary>Chooses the facts on client latency from the medians, the tails (the longest waits) and any lasting
-    /// changes. The median and the tail share a clause if all sets are alike. Otherwise each is reported only where it
-    /// adds something to the other, or to a stall.</summary>
+    /// <summary>The facts on client latency: lasting changes, the medians and the tails (the longest waits).</summary>
     private IEnumerable<Fact> ListWaits()
     {
         if (waits.Median is not { DisplayName: var latencyName } median) return [];
-        Fact[] medians = ListMedians(MedianLatency, median), tails = ListTails(),
-            lastingChanges = [.. ListLastingChanges(latencyName)];
-        Fact[] finality = HasStalls ? [] : ListMedians(MedianFinality, waits.Finality);
+        Fact[] lastingChanges = [.. ListLastingChanges(latencyName)], tails = ListTails();
+
+        // A stall already says how long clients waited, but not how long they would have without the faults.
+        if (HasStalls) return [.. lastingChanges, .. result.Control is null ? [] : tails];
+        Fact[] medians = ListMedians(MedianLatency, median), finality = ListMedians(MedianFinality, waits.Finality);
         if (!DifferInSize(finality)) finality = [];
-        bool isTailShared = !DifferInSize(tails) && tails.Length == result.Samples.Count;
+        if (harms is not [] && !DifferInSize(medians)) medians = [];
 
-        // A set's own stall already says how long its clients waited, but not how long they would have without it.
-        if (!isTailShared && result.Control is null) tails = Array.FindAll(tails, tail => !HasStall(tail.Scope));
-        lastingChanges = Array.FindAll(lastingChanges, change => result.Samples.Count == 1 || !HasStall(change.Scope));
-        if (lastingChanges is not []) return [.. lastingChanges, .. tails];
-        if (DifferInSize(medians) && !result.IsDisturbed)
-            return [.. medians.Select(fact => fact with { IsLasting = true }), .. finality];
-
-        // How far a temporary fault moves the median depends on the run's length, so only the tails are reported.
-        if (result.Control is not null && DifferInSize(tails)) return tails;
-        if (DifferInSize(medians) && !HasStalls)
-            return [.. medians, .. finality, .. tails.Where(tail => !tail.IsTypical)];
-        if (!isTailShared) return [.. tails is [] && !HasStalls ? medians : tails, .. finality];
-        if (DifferInSize(medians) || medians is [] || !waits.HasMedianOfTail) return tails;
-
-        // All sets are alike in both the median and the tail.
-        return [.. finality, .. ListSlowCounts(), .. tails.Select(tail =>
-            tail with { Say = alike => Say($"{tail.Say(alike)} (median: {Fact.SayTypical(medians)})") })];
+        // How far a temporary fault moves the median depends on the run's length, so the tails come first.
+        return result.IsDisturbed || !DifferInSize(medians)
+            ? [.. lastingChanges, .. tails, .. medians, .. finality] : [.. medians, .. finality, .. tails];
     }
 
     private bool HasStalls => harms.Any(harm => harm.Rank is OutcomeRank.Stall or OutcomeRank.Halt);
 
-    private bool HasStall(FindingScope scope) =>
-        harms.Any(harm => harm.Scope == scope && harm.Rank is OutcomeRank.Stall);
-
     private static bool DifferInSize(Fact[] facts) => facts.Any(fact => fact.Grade > 0);
 
     private Fact[] ListMedians(OutcomeValue name, MetricDefinition? latency) => TypicalTime.ToFacts(Times(name),
-        latency?.DisplayName ?? "", " was longest", time => Say($"{latency!.DisplayName} was {time}"));
+        latency?.DisplayName ?? "", time => Say($"{latency!.DisplayName} was {time}"));
 
     private Fact[] ListTails() => [.. Fact.AssignGrades(
         from sample in result.Outcomes
@@ -130,14 +118,12 @@ internal sealed class MeasureFacts(ScenarioResult result, Fact[] harms)
         where size is not null
         let topic = waits.HasLongestWait ? NameLongestWait() : waits.Tail!.DisplayName
         let isTypical = IsTypical(sample, size)
-        select new Fact(sample.Scope, topic, alike => isTypical
-            ? Say($"{topic} stayed within {alike.MaxBy(fact => fact.Size!.Value)!.Size!.WithoutUpTo()}")
-            : Say($"{topic} reached {Fact.SayPeak(alike)}"))
+        let verb = isTypical ? "stayed within" : "reached"
+        select new Fact(sample.Scope, topic, Say($"{topic} {verb} {size.WithoutUpTo()}"))
         {
-            Superlative = " was longest",
             Size = size,
             Metric = NameMetric(size),
-            IsTypical = isTypical,
+            IsMinor = isTypical && harms is not [],
             Cause = isTypical ? "" : ExplainTail(sample),
         },
         HarmFindings.DistinctSizeRatio, slack: waits.HasLongestWait ? OneTimeoutSeconds : 0)];
@@ -148,10 +134,10 @@ internal sealed class MeasureFacts(ScenarioResult result, Fact[] harms)
         ? "time to seal of the sealed transactions"
         : "time to seal";
 
-    /// <summary>Why the longest wait occurred; empty if a stall already explains it, or the cause is unknown.</summary>
+    /// <summary>Why the longest wait occurred; empty if a stall may explain it, or the cause is unknown.</summary>
     private string ExplainTail(SampleOutcomes sample)
     {
-        if (HasStall(sample.Scope) || sample[LongestTimeToSeal] is not { WorstRun: var worst }) return "";
+        if (HasStalls || sample[LongestTimeToSeal] is not { WorstRun: var worst }) return "";
         return CauseText.BecauseInGeneral(sample.WaitCauses.FirstOrDefault(cause => cause.Example == worst)?.Blocker)
             ?? "";
     }
@@ -168,28 +154,13 @@ internal sealed class MeasureFacts(ScenarioResult result, Fact[] harms)
             ? TransactionHarm.Slow.Name
             : waits.Tail!.Name;
 
-    /// <summary>The counts of slow transactions, if they differ. They may, even if the longest waits are
-    /// alike.</summary>
-    private Fact[] ListSlowCounts()
-    {
-        Fact[] slow = [.. Fact.AssignGrades(
-            from sample in result.Outcomes
-            let count = sample[SlowTransactions]?.Format()
-            where count is not null
-            select new Fact(sample.Scope, "transactions were slow",
-                alike => Say($"{Fact.SayLargest(alike)} transactions were not sealed within 30 s"))
-            { Size = count, Metric = TransactionHarm.Slow.Name },
-            CountFactor, slack: TransactionHarm.Slow.Criterion.Margin.Width)];
-        return DifferInSize(slow) ? slow : [];
-    }
-
     private IEnumerable<Fact> ListLastingChanges(string latencyName) =>
         from fact in TypicalTime.ToFacts(
             from sample in result.Outcomes
             let after = TypicalTime.FindLastingChange(sample)
             where after is not null
             select new TypicalTime(sample.Scope, after),
-            $"{latencyName} changed for good", superlative: null, time => Say($"{latencyName} became {time}"))
+            $"{latencyName} changed for good", time => Say($"{latencyName} became {time}"))
         let before = result.OutcomesOf(fact.Scope)![MedianLatencyBefore]!
         select fact with { Sequel = Sequel.Aside($"before: {before.Format()}") };
 
@@ -197,7 +168,7 @@ internal sealed class MeasureFacts(ScenarioResult result, Fact[] harms)
         from sample in result.Outcomes
         let share = sample[LostViews]?.Format()
         where share?.Value >= RunWaits.MinLostViewShare
-        select new Fact(sample.Scope, "views were lost", alike => Say($"{Fact.SayTypical(alike)} of views were lost"))
+        select new Fact(sample.Scope, "views were lost", Say($"{share} of views were lost"))
         { Size = share, Metric = FinalizedChain.LostViews.Name },
         CountFactor);
 
@@ -210,7 +181,7 @@ internal sealed class MeasureFacts(ScenarioResult result, Fact[] harms)
             let share = sample[LocalTimeouts]?.Format()
             where share is not null
             select new Fact(sample.Scope, "nodes timed out",
-                alike => Say($"nodes timed out in {Fact.SayTypical(alike)} of views"))
+                Say($"nodes timed out in {share} of views"))
             { Size = share, Metric = SampleWaits.TimeoutsMetric, IsMinor = true },
             factor: 2, slack: TypicalTimeoutShare)];
         return DifferInSize(timeouts) ? timeouts : [];
@@ -235,7 +206,7 @@ internal sealed class MeasureFacts(ScenarioResult result, Fact[] harms)
             {
                 if (reportsError)
                     yield return new Fact(sample.Scope, MissedEndClause,
-                        _ => MissedEndClause)
+                        MissedEndClause)
                     { Sequel = Sequel.Aside(offset) };
                 continue;
             }
@@ -243,7 +214,7 @@ internal sealed class MeasureFacts(ScenarioResult result, Fact[] harms)
             string label =
                 $"the next "
                 + $"{(switchoverCounts.Min() > 1 ? Strings.Count(switchoverCounts.Min(), "epoch") : "epoch")} started";
-            yield return new Fact(sample.Scope, "the next epoch started", _ => label)
+            yield return new Fact(sample.Scope, "the next epoch started", label)
             {
                 Label = label,
                 RunsPhrase = switchoverCounts.Length == sample.Runs ? ""

@@ -3,7 +3,7 @@ using FlowSim.Analysis.Result;
 namespace FlowSim.Analysis.Report;
 
 /// <summary>Collects what happened in a result's runs, by set and condition, as its findings have it. The
-/// Answer and the table "What happened" read this.</summary>
+/// Answer and the table read this.</summary>
 internal sealed class Outcomes
 {
     /// <param name="result">The result, with the labels of its arms.</param>

@@ -22,7 +22,7 @@ internal static class StallText
             "or")
         + (alike[0].IsPlanned ? " paused" : " stalled");
 
-    /// <summary>The <see cref="KeyCell.Event"/> of a stage's longest stall or pause.</summary>
+    /// <summary>The <see cref="Cell.Event"/> of a stage's longest stall or pause.</summary>
     public static string NameEvent(StalledStage stage, bool isPlanned) => $"{(isPlanned ? "pause" : "stall")}:{stage}";
 
     /// <summary>The general cause, after a comma; empty if it is planned or unknown.</summary>
@@ -55,6 +55,12 @@ internal static class StallText
         }
 
         if (stalls.IsOpen) return Sequel.Ending("was stalled at the end of a run");
-        return main.Runs < stalls.Runs ? Sequel.Ending("had shorter stalls in other runs") : null;
+        StallResult[] others = [.. stalls.Causes.SelectMany(cause => cause.LongestPerRun)
+            .OrderByDescending(stall => stall.Seconds)
+            .ExceptBy(main.LongestPerRun.Select(stall => stall.Run), stall => stall.Run)];
+        if (others is []) return null;
+        var length = FormattedValue.Longest(others.Select(stall => stall.Length));
+        string runs = Strings.Count(others.Length, "more run");
+        return Sequel.Ending(RichText.Say($"for {length.WordsWithoutIdleUpTo} in {runs}").Text);
     }
 }

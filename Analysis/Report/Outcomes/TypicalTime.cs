@@ -14,9 +14,8 @@ internal sealed record TypicalTime(FindingScope Scope, SampleValue Median)
 
     /// <summary>A fact for each time. Those that are not clearly apart share a grade, but a bound joins no exact value.
     /// </summary>
-    /// <param name="say">Words the typical time of alike facts.</param>
-    public static Fact[] ToFacts(IEnumerable<TypicalTime> times, string topic,
-        string? superlative, Func<RichText, RichText> say)
+    /// <param name="say">Words a time.</param>
+    public static Fact[] ToFacts(IEnumerable<TypicalTime> times, string topic, Func<RichText, RichText> say)
     {
         var longestFirst = times.Where(time => time.Median.Never is null).OrderByDescending(time => time.Median.Value);
         List<List<TypicalTime>> grades = Outcomes.GroupNeighbours(longestFirst, StartsNewGrade);
@@ -26,13 +25,8 @@ internal sealed record TypicalTime(FindingScope Scope, SampleValue Median)
             top.Median.ReadsLongerThan(time.Median) || top.Median.Bound != time.Median.Bound
             || top.Median.Value > HarmFindings.DistinctSizeRatio * Math.Abs(time.Median.Value) + 1;
 
-        Fact ToFact(TypicalTime time, int grade) => new(time.Scope, topic, alike => say(Fact.SayTypical(alike)))
-        {
-            Superlative = superlative,
-            Size = time.Median.Format(),
-            Grade = grade,
-            Metric = time.Median.Metric,
-        };
+        Fact ToFact(TypicalTime time, int grade) => new(time.Scope, topic, say(time.Median.Format().Words))
+        { Size = time.Median.Format(), Grade = grade, Metric = time.Median.Metric };
     }
 
     /// <summary>The median latency after the last disturbance; null unless it clearly differs from that before the

@@ -20,6 +20,15 @@ internal static class BoundText
     public static string Name(BoundResult bound) =>
         (bound.Key is BoundKey.Expect ? "expect " : "limit ") + bound.Bound + NamePeriod(bound);
 
+    /// <summary>Says where the bounds were judged, in a study whose further cases they do not judge; else
+    /// empty.</summary>
+    public static string DescribeScope(ScenarioResult result)
+    {
+        if (result is { Robustness: null, Sensitivity: null }) return "";
+        return result.Bounds.All(bound => bound.Condition == result.Conditions[0])
+            ? " (judged only in the base case)" : " (judged only under the file's conditions)";
+    }
+
     /// <summary>The period in which disturbed runs were judged, as in <c> in the worst two minutes</c>; empty for
     /// undisturbed runs.</summary>
     public static string NamePeriod(BoundResult bound)
@@ -43,20 +52,29 @@ internal static class BoundText
         return string.Join("; ", parts.OfType<string>());
     }
 
-    /// <summary>The value that was judged; null if there is none.</summary>
+    /// <summary>The value that was judged, in words; null if there is none.</summary>
     public static string? Value(BoundResult bound)
     {
         // A verdict without a value is on a relative change from 0.
         if (bound is { Value: null, Verdict: not BoundVerdict.Unknown })
             return bound.Evidence.AreAllZero ? "0 in both sets" : "a rise from 0";
+        if (JudgedValue(bound) is not { } value) return null;
+        return bound.AppliesToEachRun ? DescribeWorstRun(bound, value) : DescribeStatistic(bound, value);
+    }
+
+    /// <summary>The worst run's value or the statistic, whichever was judged; null if there is none.</summary>
+    public static FormattedValue? JudgedValue(BoundResult bound)
+    {
         if (bound.Value is not { } value) return null;
 
         // A difference has no meaningful value after a halt, or if it falls on lost transactions.
         if (bound is { Than: not null } and ({ Censoring: CensoringKind.InPart } or
             { Cause: UnknownCause.LostTransactions })) return null;
-        return bound.AppliesToEachRun
-            ? DescribeWorstRun(bound, new CensoredValue(value, bound.Censoring))
-            : DescribeStatistic(bound);
+        Notation notation = NotationOf(bound, value);
+
+        // A percentile may fall on transactions that are never sealed. The text then gives their share instead.
+        return bound.AppliesToEachRun ? new(value, notation, bound.Censoring) { EndlessWaits = bound.Evidence.Never }
+            : FormattedValue.Of(bound.Estimate!, notation) with { IsDifference = bound.Than is not null };
     }
 
     /// <summary>Why a verdict is unknown; null for another verdict.</summary>
@@ -155,12 +173,10 @@ internal static class BoundText
         return decimals;
     }
 
-    private static string DescribeWorstRun(BoundResult bound, CensoredValue worst)
+    private static string DescribeWorstRun(BoundResult bound, FormattedValue worst)
     {
         BoundEvidence runs = bound.Evidence;
-        // A percentile may fall on transactions that are never sealed. The text then gives their share instead.
-        string text = new FormattedValue(worst.Value, NotationOf(bound, worst.Value), worst.Censoring)
-        { EndlessWaits = runs.Never }.Words.Text;
+        string text = worst.Words.Text;
         if (bound.Runs > 1)
         {
             string counted =
@@ -177,14 +193,10 @@ internal static class BoundText
         return $"{text}; the schedule could not be judged in {Strings.Count(runs.Unjudged, "run")}";
     }
 
-    private static string DescribeStatistic(BoundResult bound)
+    private static string DescribeStatistic(BoundResult bound, FormattedValue value)
     {
         IntervalEstimate estimate = bound.Estimate!;
         bool isLimit = bound.Key is BoundKey.Limits;
-        FormattedValue value = FormattedValue.Of(estimate, NotationOf(bound, estimate.Value)) with
-        {
-            IsDifference = bound.Than is not null,
-        };
         string text = $"{(estimate.Statistic is Statistic.Median ? "median" : "mean")} {value.Words.Text}";
         if (estimate.Runs < bound.Runs) text += Invariant($" over {estimate.Runs} of {RunsText(bound)}");
         else if (!isLimit) text += $" over {RunsText(bound)}";

@@ -12,37 +12,36 @@ namespace FlowSim.Analysis.Report;
 /// <summary>Phrases for the comparison of two sets in one metric.</summary>
 internal static class ContrastText
 {
-    /// <summary>The label of the row on seeds in Assumptions.</summary>
-    public const string SeedsLabel = "seeds";
-
     public const string NotTested = "not tested", Unpaired = "unpaired";
 
-    /// <summary>The one word for a comparison's verdict, in Results, charts, cards and sentences.</summary>
-    public static string Word(Contrast contrast)
+    /// <summary>The one verdict on a comparison, in the table, charts and sentences. Null if the sets have the same
+    /// values, or differ in a way that is neither good nor bad.</summary>
+    public static CellVerdict? VerdictOf(Contrast contrast) => AsReported(contrast) switch
     {
-        Contrast change = AsReported(contrast);
-        if (TermOf(change) is { } term)
-            return term == BlockTerm.Likely ? $"{term.Word} {LikelyDirection(change)}" : term.Word;
-        return change.Verdict switch
-        {
-            VerdictKind.Differs => change.MeanDifference > 0 ? "higher" : "lower",
-            VerdictKind.Undecided => HasSameRuns(change) ? "identical" : "inconclusive",
-            VerdictKind.Better => "better",
-            VerdictKind.Worse => "worse",
-            VerdictKind.Equivalent => "equivalent",
-            VerdictKind.Identical => "identical",
-            VerdictKind.NotMeasured => "not measured",
-            _ => throw new ArgumentOutOfRangeException(nameof(contrast)),
-        };
-    }
+        { Verdict: VerdictKind.Undecided } change when HasSameRuns(change) || change.IsDueToSlowness => null,
+        { Verdict: VerdictKind.Differs } change when MedianOpposesMean(change) => CellVerdict.Inconclusive,
+        { IsLikelyBeyondMargin: true, HidesHarm: false, MedianGain: > 0 } => CellVerdict.LikelyBetter,
+        { IsLikelyBeyondMargin: true, HidesHarm: false, MedianGain: < 0 } => CellVerdict.LikelyWorse,
+        { IsLikelyBeyondMargin: true } => null,
+        var change => VerdictOf(change.Verdict),
+    };
 
-    /// <summary>The term in a comparison's <see cref="Word"/>; null if it has none.</summary>
-    public static BlockTerm? TermOf(Contrast contrast) => AsReported(contrast) switch
+    public static CellVerdict? VerdictOf(VerdictKind verdict) => verdict switch
     {
-        { Verdict: VerdictKind.Differs } change when MedianOpposesMean(change) => BlockTerm.Mixed,
-        { Verdict: VerdictKind.Incomplete } => BlockTerm.Censored,
-        { Verdict: VerdictKind.Undecided } change when !HasSameRuns(change) => UndecidedTerm(change),
+        VerdictKind.Better => CellVerdict.Better,
+        VerdictKind.Worse => CellVerdict.Worse,
+        VerdictKind.Equivalent => CellVerdict.Equivalent,
+        VerdictKind.Undecided => CellVerdict.Inconclusive,
+        VerdictKind.Incomplete => CellVerdict.Unknown,
         _ => null,
+    };
+
+    /// <summary>A comparison's verdict or, without one, what the values do.</summary>
+    public static string Word(Contrast change) => VerdictOf(change)?.Word() ?? change switch
+    {
+        { Verdict: VerdictKind.NotMeasured } => "not measured",
+        _ when change.Verdict is VerdictKind.Identical || HasSameRuns(change) => "identical",
+        _ => (change.IsSignificant ? "" : "likely ") + (IsHigher(change) ? "higher" : "lower"),
     };
 
     /// <summary>The verdict's word, with the agreeing pairs of runs if it is significant, as in <c>worse in
@@ -102,24 +101,20 @@ internal static class ContrastText
         return $"paired {format.Cell(difference, isSigned: true)}{(interval is null ? "" : Say($", {interval}"))}";
     }
 
-    /// <summary>Whether a verdict holds only for typical runs, or some pairs contradict it.</summary>
-    public static bool IsLimitedBySeeds(Contrast? contrast) =>
-        contrast is { IsOfMostRuns: true } or { Lower: > 0, Higher: > 0 };
-
     /// <summary>
     /// Says how many paired runs contradict a verdict, with an upper confidence limit on their share. If none or all
     /// do, says how common an outcome can be and still be missed with this many seeds.
     /// </summary>
     /// <param name="contrast">The comparison behind the report's conclusion; null for none.</param>
-    public static (string Label, RichText Text) DescribeSeedEvidence(Contrast? contrast, int seeds)
+    public static RichText DescribeSeedEvidence(Contrast? contrast, int seeds)
     {
-        if (seeds == 1) return (SeedsLabel, "One seed shows what can happen, but not how often.");
+        if (seeds == 1) return "One seed shows what can happen, but not how often.";
         if (contrast is { IsOfMostRuns: true, IsMeanUnknown: true })
         {
             int unconfirmingPairs = contrast.Pairs - (IsHigher(contrast) ? contrast.Higher : contrast.Lower);
-            return (SeedsLabel, Invariant($"{unconfirmingPairs} of {contrast.Pairs} seeds did not confirm the verdict ")
+            return Invariant($"{unconfirmingPairs} of {contrast.Pairs} seeds did not confirm the verdict ")
                 + Say($"{UpperBound(unconfirmingPairs, contrast.Pairs)}. A run that ended before its value was known ")
-                + "counts against it, and leaves no verdict on means.");
+                + "counts against it, and leaves no verdict on means.";
         }
 
         string noteOnMeans = contrast is { IsOfMostRuns: true }
@@ -128,9 +123,9 @@ internal static class ContrastText
         int contraryPairs = 0;
         if (contrast is not null) contraryPairs = IsHigher(contrast) ? contrast.Lower : contrast.Higher;
         if (contraryPairs == 0 || contraryPairs == contrast!.Pairs)
-            return (SeedsLabel, $"{MetricFormatter.Capitalized(ZeroEventBound.Text(seeds))}.{noteOnMeans}");
-        return (SeedsLabel, Invariant($"{contraryPairs} of {contrast.Pairs} seeds went the other way ")
-            + Say($"{UpperBound(contraryPairs, contrast.Pairs)}.{noteOnMeans}"));
+            return $"{MetricFormatter.Capitalized(ZeroEventBound.Text(seeds))}.{noteOnMeans}";
+        return Invariant($"{contraryPairs} of {contrast.Pairs} seeds went the other way ")
+            + Say($"{UpperBound(contraryPairs, contrast.Pairs)}.{noteOnMeans}");
     }
 
     /// <summary>The one-sided Clopper-Pearson limit on a share of pairs, in parentheses.</summary>
@@ -183,22 +178,4 @@ internal static class ContrastText
     /// <summary>Sets with the same runs are identical, however few seeds the test has.</summary>
     private static bool HasSameRuns(Contrast change) =>
         change is { AreTwins: true } or { CannotDiffer: true, Higher: 0, Lower: 0 };
-
-    /// <summary>What the runs show of a comparison that has no verdict yet; null for nothing.</summary>
-    private static BlockTerm? UndecidedTerm(Contrast change) => change switch
-    {
-        { IsLikelyBeyondMargin: true } => BlockTerm.Likely,
-        { IsLikelyWithinMargin: true } => BlockTerm.Small,
-        { IsAhead: true } => BlockTerm.Ahead,
-        { IsBehind: true } => BlockTerm.Behind,
-        _ => null,
-    };
-
-    private static string LikelyDirection(Contrast change) => change switch
-    {
-        { HidesHarm: false, MedianGain: > 0 } => "better",
-        { HidesHarm: false, MedianGain: < 0 } => "worse",
-        { Difference.Value: > 0 } => "higher",
-        _ => "lower",
-    };
 }

@@ -10,11 +10,8 @@ internal static class ControlText
     public const string Set = "(control)";
 
     /// <summary>The heading of the control's column, or of the set's beside it.</summary>
-    public static string Heading(ControlResult control, string? set)
-    {
-        if (set is not Set) return "as written";
-        return control.Without.Count == 1 ? Without(control.Without) : "control";
-    }
+    public static string Heading(ControlResult control, string? set) =>
+        set is Set ? Without(control.Without) : "as written";
 
     /// <summary>For instance <c>without faults and late operators</c>.</summary>
     public static string Without(IEnumerable<Mishap> mishaps) => $"without {Names(mishaps)}";

@@ -52,9 +52,6 @@ internal sealed class MetricFormatter
     /// <summary>The label for running text, with the unit after a comma.</summary>
     public string LabelInText => CellUnit.Length > 0 || IsUnitInName ? DisplayName : $"{DisplayName}, {metric.Unit}";
 
-    /// <summary>The row label where sets are compared.</summary>
-    public string ComparedLabel => AbsolutePrefix + Label;
-
     /// <summary>The prefix <c>absolute</c> if sets are compared by absolute value; otherwise empty.</summary>
     public string AbsolutePrefix => metric.Criterion.Preferred is PreferredDirection.Zero ? "absolute " : "";
 
@@ -66,15 +63,8 @@ internal sealed class MetricFormatter
         _ => $"{DisplayName} ({DisplayUnit})",
     };
 
-    public string DifferenceAxis => $"difference in {AbsolutePrefix}{(IsShare ? $"{DisplayName} (pp)" : Axis)}";
-
     /// <summary>Whether it is measured over an upgrade study's window, and so reported as a mean.</summary>
     public bool IsWindowMetric => metric.IsWindowMetric;
-
-    /// <summary>The statistic and interval that charts show.</summary>
-    public string Summary => IsWindowMetric ? $"{MeanOrRate}, 95% CI" : "median, 90% CI";
-
-    private string MeanOrRate => RateMetrics.Find(metric.Name) is null ? "mean" : "rate";
 
     internal bool IsShare => metric.Unit is "share";
 

@@ -24,7 +24,7 @@ internal static class RecoveryText
         return Say($"Sealing was down for {MeanDowntime(only)}{average}{condition}.") + RemarkOnRepairs(arm);
     }
 
-    /// <summary>The mean downtime as a line of Results, unless it has a column there.</summary>
+    /// <summary>The mean downtime as a line of the details, unless the table has it.</summary>
     public static RichText[] Values(ScenarioResult result)
     {
         if (result.Divergence?.Arms is not [{ Recovery: { } only }]) return [];

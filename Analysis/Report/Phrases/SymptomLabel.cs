@@ -19,16 +19,6 @@ internal static class SymptomLabel
     public static IEnumerable<ScopedSymptom> WithoutConsequences(IEnumerable<ScopedSymptom> symptoms) =>
         symptoms.Where(scopedSymptom => !scopedSymptom.Symptom.IsImplied);
 
-    /// <summary>The symptoms of the runs behind an estimate. A weighted sum has the symptoms of all conditions that it
-    /// weights.</summary>
-    public static string FormatForEstimate(ScenarioResult result, string metric, string set, string condition)
-    {
-        if (condition is not VariantComparison.BaseCase || !MetricFormatter.IsWeightedOverConditions(result, metric))
-            return FormatForCondition(result, set, condition);
-        return Format(result.SymptomsOf(set)
-            .Where(symptom => result.Downtime!.Chances.Any(chance => OccursUnder(result, symptom, chance.Condition))));
-    }
-
     /// <summary>A set's symptoms under one condition, which the label does not name.</summary>
     public static string FormatForCondition(ScenarioResult result, string set, string condition) =>
         Format(SelectUnder(result, set, condition));
@@ -41,19 +31,6 @@ internal static class SymptomLabel
     /// symptoms.</summary>
     public static string Remark(ScenarioResult result, string set, string condition) =>
         result.OverridesCondition(set, condition) ? ContrastText.NotTested : FormatForCondition(result, set, condition);
-
-    /// <summary>A set's <see cref="Remark"/> without what all sets share, which tells none of them apart.</summary>
-    public static string InLegend(ScenarioResult result, string set, string condition)
-    {
-        IEnumerable<string> parts = PartsOf(set);
-        if (result.Sets.Count > 1) parts =
-            parts.Where(part => !result.Sets.All(other => PartsOf(other).Contains(part)));
-        return string.Join(", ", parts);
-
-        IEnumerable<string> PartsOf(string name) =>
-            result.OverridesCondition(name, condition) ? [ContrastText.NotTested]
-                : Labels(SelectUnder(result, name, condition));
-    }
 
     public static bool GetsLabel(ScopedSymptom scopedSymptom) =>
         !scopedSymptom.Symptom.IsImplied || scopedSymptom.Symptom.Kind is SymptomKind.CrashLoop;

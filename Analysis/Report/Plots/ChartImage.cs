@@ -12,7 +12,7 @@ internal abstract record ChartImage : PlotImage
 
     private protected static readonly Color BandColor = Color.FromHex("#1a7a3c").WithAlpha(0.12);
 
-    private protected static string WarningSignOf(ChartRow row) => row.Problems is "" ? "" : "⚠ ";
+    private protected static string WarningSignOf(ChartRow row) => row.Problem is "" ? "" : "⚠ ";
 
     /// <summary>Says what the shaded ranges and hollow marks of some facets mean.</summary>
     private protected static IEnumerable<string> ListLegendNotes(IEnumerable<Facet> facets)
@@ -20,13 +20,23 @@ internal abstract record ChartImage : PlotImage
         Facet[] all = [.. facets];
         string[] bands = [.. all.Select(facet => facet.Band?.Label).OfType<string>().Distinct()];
         if (bands.Length > 0) yield return $"Shaded: {string.Join(", or ", bands)}.";
-        if (all.SelectMany(facet => facet.Rows).SelectMany(row => row.ProblemList).Any(problem => problem.CountsRuns))
-            yield return "A problem's count is affected runs/all runs.";
         Mark[] marks = [.. all.SelectMany(facet => facet.Marks)];
         if (marks.Any(mark => mark.Runs.Count > 0)) yield return "Small dots: single runs.";
         if (marks.Any(mark => mark.IsCensored)) yield return "Hollow mark: a censored value.";
+        if (marks.Any(mark => mark.IsHalted)) yield return "Cross: runs halted.";
+        if (marks.Any(mark => mark.IsOffAxis)) yield return "At the edge, the halt left no value.";
         if (marks.Any(mark => mark.Low.HasValue != mark.High.HasValue))
             yield return "An interval that reaches the edge is open-ended.";
+    }
+
+    /// <summary>Draws an estimate, crossed out if its runs halted.</summary>
+    private protected static void DrawMark(PlotCanvas canvas, Mark mark, double x, double y, double size = 1)
+    {
+        canvas.Mark(x, y, mark.Colour, mark.IsCensored, size);
+        if (!mark.IsHalted) return;
+        const double Reach = 15;
+        canvas.Line(x - Reach, y - Reach, x + Reach, y + Reach, NodeGlyphs.BadColor, 3);
+        canvas.Line(x - Reach, y + Reach, x + Reach, y - Reach, NodeGlyphs.BadColor, 3);
     }
 
     /// <summary>Draws the named series side by side, and returns where they end.</summary>

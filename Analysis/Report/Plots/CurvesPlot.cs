@@ -7,14 +7,13 @@ namespace FlowSim.Analysis.Report.Plots;
 /// <param name="Charts">At least one. They have the same levels.</param>
 internal sealed record CurvesPlot(IReadOnlyList<Curves> Charts) : ChartImage
 {
-    /// <summary>The texts of the footnotes on runs with problems. Marks refer to them by letters.</summary>
+    /// <summary>The names of the harms other than halts. Marks refer to them by letters.</summary>
     private readonly string[] problems = [.. Charts.SelectMany(chart => chart.Facets).SelectMany(facet => facet.Marks)
-        .Select(mark => mark.Symptoms).Except([""])];
+        .Select(mark => mark.Harm).Except([""])];
 
     private IEnumerable<Facet> Facets => Charts.SelectMany(chart => chart.Facets);
 
-    internal override IEnumerable<string> Footnotes => ListLegendNotes(Facets)
-        .Concat(KeyLegend.Describe(string.Concat(Facets.SelectMany(facet => facet.Marks).Select(mark => mark.Sign))));
+    internal override IEnumerable<string> Footnotes => ListLegendNotes(Facets);
 
     /// <summary>A single panel may have room to label its lines directly. Several share a legend.</summary>
     private bool HasOnePanel => Facets.Count() == 1;
@@ -47,8 +46,7 @@ internal sealed record CurvesPlot(IReadOnlyList<Curves> Charts) : ChartImage
 
         if (problems is []) return y;
         Legend key = new(canvas, PageMargin, y, ContentWidth);
-        foreach (string entry in problems.Select((text, i) => $"[{FootnoteLetters(i)}] {text}.")
-            .Prepend("Runs with problems:"))
+        foreach (string entry in problems.Select((text, i) => $"[{FootnoteLetters(i)}] {text}"))
             key.AddText(entry, NodeGlyphs.BadColor);
         return key.Bottom + 8;
 
@@ -71,9 +69,8 @@ internal sealed record CurvesPlot(IReadOnlyList<Curves> Charts) : ChartImage
 
     private double DrawPanel(PlotCanvas canvas, Curves chart, Facet facet, double panelLeft, double top, double width)
     {
-        Scale y = new([0, .. chart.Facets.SelectMany(candidate => candidate.Extent)], top
-            + (ColumnCount == 1 ? 560 : 400),
-            top, room: 0.08);
+        Scale y = new(chart.Facets.SelectMany(candidate => candidate.Extent), top + (ColumnCount == 1 ? 560 : 400),
+            top, room: 0.08, facet.IsLog);
         double left = panelLeft + y.MarginFor(facet.Axis), right = panelLeft + width;
         LevelAxis levels = new(Charts.SelectMany(curves => curves.Levels), ColumnCount);
         Scale x = new([-0.5, levels.Stops.Length - 0.5], left, right, room: 0);
@@ -84,8 +81,7 @@ internal sealed record CurvesPlot(IReadOnlyList<Curves> Charts) : ChartImage
         double end = DrawLevels(canvas, levels, x, y.From);
         if (HasOnePanel && !labels.TryWrite(LineLabelsOf(chart.Series)))
             end = DrawLegend(canvas, chart.Series, end + 8);
-        return facet.Notes
-            .Aggregate(end, (at, note) => canvas.Paragraph(note, panelLeft, at, width, NodeGlyphs.SoftInk));
+        return end;
     }
 
     /// <summary>Draws the horizontal axis, and returns where its title ends. A level is a number or a name. Names wrap,
@@ -94,11 +90,11 @@ internal sealed record CurvesPlot(IReadOnlyList<Curves> Charts) : ChartImage
     {
         double firstFreeX = 0, end = bottom, width = x.To - x.From;
         canvas.Line(x.From, bottom, x.To, bottom, Colors.Black, 1.5f);
-        foreach ((int i, string tick) in levels.Ticks.Index())
+        foreach ((int i, string tick) in levels.Stops.Select(stop => stop.Label).Index())
         {
             double at = x.At(levels.Positions[i]);
             canvas.Line(at, bottom, at, bottom + 7, Colors.Black, 1.5f);
-            bool isName = levels.Stops[i].Value is null;
+            bool isName = levels.Stops[i].Position is null;
             string[] lines = isName ? PlotCanvas.Wrap(tick, width / levels.Stops.Length - 8) : [tick];
             double halfLabelWidth = lines.Select(PlotCanvas.WidthOf).DefaultIfEmpty().Max() / 2;
             // A number that would overlap the previous label is skipped. Names are wrapped instead.
@@ -114,27 +110,27 @@ internal sealed record CurvesPlot(IReadOnlyList<Curves> Charts) : ChartImage
     private PointLabels DrawMarks(PlotCanvas canvas, Curves chart, Facet facet, LevelAxis levels, Scale x, Scale y)
     {
         // At a named level, the series stand side by side. At a number they do not, as they would seem to have other
-        // values.
+        // values. Marks at the edge have none.
         double seriesSpacing = Math.Min(30, 0.6 * (x.To - x.From) / levels.Stops.Length / chart.Series.Count);
         var points = (from row in facet.Rows
                       let level = levels.IndexOf(row.Label)
-                      let spacing = levels.Stops[level].Value is null ? seriesSpacing : 0
                       from mark in row.Marks
-                      let at = x.At(levels.Positions[level]) + spacing * (mark.Series - (chart.Series.Count - 1) / 2.0)
-                      select (Mark: mark, Level: level, X: at, Y: y.At(mark.Value))).ToArray();
+                      let spacing = levels.Stops[level].Position is null || mark.IsOffAxis ? seriesSpacing : 0
+                      let at = x.At(levels.Positions[level]) + spacing * (mark.Colour - (chart.Series.Count - 1) / 2.0)
+                      select (Mark: mark, Level: level, X: at, Y: y.At(mark.Position))).ToArray();
         PointLabels labels = new(canvas, x, y, [.. points.Select(point => (point.X, point.Y))]);
         foreach (var point in points)
         {
-            Color color = PlotCanvas.ColorOf(chart.Series[point.Mark.Series].Colour);
+            Color color = PlotCanvas.ColorOf(point.Mark.Colour);
             if (y.IntervalOf(point.Mark) is var (low, high)) labels.DrawWhisker(point.X, low, point.X, high, color);
         }
 
-        foreach ((int i, Series series) in chart.Series.Index())
+        foreach (Series series in chart.Series)
         {
             // Nothing lies between two names, so no line joins them.
             (double X, double Y)[] corners = [.. points
-                .Where(point => point.Mark.Series == i && levels.Stops[point.Level].Value is not null)
-                .Select(point => (point.X, point.Y))];
+                .Where(point => point.Mark.Colour == series.Colour && !point.Mark.IsOffAxis)
+                .Where(point => levels.Stops[point.Level].Position is not null).Select(point => (point.X, point.Y))];
             foreach (var (from, to) in corners.Zip(corners.Skip(1))) canvas.Curve([from, to], series.Colour);
             labels.Avoid(corners);
         }
@@ -143,11 +139,11 @@ internal sealed record CurvesPlot(IReadOnlyList<Curves> Charts) : ChartImage
         {
             // A mark grows with those that cover it, so that equal values stay visible.
             int covering = points.Count(point =>
-                point.Mark.Series > mark.Series && point.X == markX && Math.Abs(point.Y - markY) < 3);
+                point.Mark.Colour > mark.Colour && point.X == markX && Math.Abs(point.Y - markY) < 3);
             double size = 1 + 0.35 * Math.Min(covering, 3);
-            canvas.Mark(markX, markY, chart.Series[mark.Series].Colour, mark.IsCensored, size);
-            string footnote = mark.Symptoms is "" ? "" : $"[{FootnoteLetters(Array.IndexOf(problems, mark.Symptoms))}]";
-            labels.Write(mark.Sign + footnote, markX, markY, footnote is "" ? Colors.Black : NodeGlyphs.BadColor);
+            DrawMark(canvas, mark, markX, markY, size);
+            string footnote = mark.Harm is "" ? "" : $"[{FootnoteLetters(Array.IndexOf(problems, mark.Harm))}]";
+            labels.Write(footnote, markX, markY, NodeGlyphs.BadColor);
         }
 
         return labels;

@@ -10,7 +10,7 @@ internal sealed record IntervalsPlot(Intervals Chart) : ChartImage
     private const int MaxColumns = 3;
     private const double MaxLabelWidth = 400, MaxBadgeWidth = 440, MaxValueWidth = 230, MinRowHeight = 46;
 
-    internal override IEnumerable<string> Footnotes => ListLegendNotes(Chart.Facets).Concat(Chart.Notes);
+    internal override IEnumerable<string> Footnotes => ListLegendNotes(Chart.Facets);
 
     private protected override double Paint(PlotCanvas canvas)
     {
@@ -31,7 +31,7 @@ internal sealed record IntervalsPlot(Intervals Chart) : ChartImage
 
     private static string BadgeOf(ChartRow row) => row.Badge is "" ? "" : $"({row.Badge})";
 
-    private static string ProblemsOf(ChartRow row) => WarningSignOf(row) + row.Problems;
+    private static string ProblemsOf(ChartRow row) => WarningSignOf(row) + row.Problem;
 
     private static double WidthOf(IEnumerable<string> texts, double max) =>
         Math.Min(max, 1 + texts.Select(PlotCanvas.WidthOf).DefaultIfEmpty().Max());
@@ -62,8 +62,8 @@ internal sealed record IntervalsPlot(Intervals Chart) : ChartImage
             foreach ((int rowIndex, ChartRow row) in facet.Rows.Index())
             {
                 double labelHeight = HeightOf(WithDescription(row.Label), labelWidth);
-                string problems =
-                    ChartRow.JoinRemarks([.. columns.Select(axis => ProblemsOf(axis[facetIndex].Rows[rowIndex]))]);
+                string problems = columns.Select(axis => ProblemsOf(axis[facetIndex].Rows[rowIndex]))
+                    .FirstOrDefault(problem => problem is not "", "");
                 double badgeHeight = HeightOf(BadgeOf(row), badgeWidth) + HeightOf(problems, badgeWidth);
                 double textHeight = Math.Max(areBadgesBeside ? Math.Max(labelHeight, badgeHeight) : labelHeight
                     + badgeHeight,
@@ -78,8 +78,7 @@ internal sealed record IntervalsPlot(Intervals Chart) : ChartImage
                 end =
                     canvas.Paragraph(BadgeOf(row), x, areBadgesBeside ? box.Middle - badgeHeight / 2 : end, badgeWidth);
                 canvas.Paragraph(problems, x, end, badgeWidth, NodeGlyphs.BadColor);
-                canvas.Line(PageMargin, box.Top, Width - PageMargin, box.Top, row.IsTotal ? Colors.Gray
-                    : Colors.Gainsboro, 1);
+                canvas.Line(PageMargin, box.Top, Width - PageMargin, box.Top, Colors.Gainsboro, 1);
                 boxes.Add(box);
             }
         }
@@ -104,8 +103,8 @@ internal sealed record IntervalsPlot(Intervals Chart) : ChartImage
         if (boxes is []) return 0;
         double valueWidth =
             WidthOf(facets.SelectMany(facet => facet.Rows).Select(row => row.Text), MaxValueWidthFor(columnCount));
-        IEnumerable<double> extent = facets.SelectMany(facet => facet.Extent).Concat(Chart.IsRates ? [0] : []);
-        Scale x = new(extent, left, left + width - valueWidth - Gap - 12);
+        Scale x = new(facets.SelectMany(facet => facet.Extent), left, left + width - valueWidth - Gap - 12,
+            isLog: facets[0].IsLog);
 
         // The label is centred on the axis, and must reach neither the page's edges nor the next axis.
         double axisLabelWidth = Math.Min(columnCount == 1 ? 2 * (Width - PageMargin) - x.From - x.To
@@ -118,23 +117,21 @@ internal sealed record IntervalsPlot(Intervals Chart) : ChartImage
             if (facet.Band is { } band && x.Between(band.Low, band.High) is var (from, to))
                 canvas.Box(from, to, box.Top, box.Bottom, BandColor);
             if (facet.IsDifference) canvas.Line(x.At(0), box.Top, x.At(0), box.Bottom, Colors.Black, 1.5f);
-            foreach (Mark mark in row.Marks) DrawMark(canvas, mark, x, box.Middle);
+            foreach (Mark mark in row.Marks) DrawEstimate(canvas, mark, x, box.Middle);
             canvas.Paragraph(row.Text, x.To + 12, box.Middle - HeightOf(row.Text, valueWidth) / 2, valueWidth);
         }
 
         return end;
     }
 
-    private void DrawMark(PlotCanvas canvas, Mark mark, Scale x, double y)
+    private static void DrawEstimate(PlotCanvas canvas, Mark mark, Scale x, double y)
     {
-        int series = Chart.Series[mark.Series].Colour;
-        Color color = PlotCanvas.ColorOf(series);
-        if (Chart.IsRates) canvas.Box(x.At(0), x.At(mark.Value), y - 15, y + 15, color.WithAlpha(0.3));
+        Color color = PlotCanvas.ColorOf(mark.Colour);
         // Runs are spread vertically in steps of the golden ratio, so that equal values stay visible.
         foreach ((int i, double run) in mark.Runs.Index())
             canvas.Ring(x.At(run), y + 32 * (i * 0.618 % 1 - 0.5), 2, color.WithAlpha(0.4), 3);
         if (x.IntervalOf(mark) is var (low, high)) canvas.Whisker(low, y, high, y, color);
-        canvas.Mark(x.At(mark.Value), y, series, mark.IsCensored);
+        DrawMark(canvas, mark, x.At(mark.Position), y);
     }
 
     /// <summary>The place of a facet's row.</summary>

@@ -39,7 +39,7 @@ internal sealed class Scale
 
     private bool IsSigned { get; }
 
-    public static string TextOf(double value) => Html.LevelAxis.TextOf(value);
+    public static string TextOf(double value) => value.ToString("0.#########", CultureInfo.InvariantCulture);
 
     /// <summary>The pixel of a value, clamped to the axis.</summary>
     public double At(double value) => From + (To - From) * Math.Clamp((Transform(value) - low) / (high - low), 0, 1);
@@ -52,15 +52,17 @@ internal sealed class Scale
     public (double From, double To)? IntervalOf(Mark mark) =>
         mark is { Low: null, High: null } ? null : Between(mark.Low, mark.High);
 
-    /// <summary>Round values that are about some pixels apart. On a linear axis they move closer until there are
-    /// two.</summary>
+    /// <summary>Round values that are about some pixels apart. They move closer until there are two. A logarithmic
+    /// axis that is too short for its own ticks gets those of a linear one.</summary>
     public double[] Ticks(double minSpacing)
     {
-        for (double count = Math.Abs(To - From) / minSpacing; ; count++)
+        double fitting = Math.Abs(To - From) / minSpacing;
+        if (isLog && LogTicks(fitting) is [_, _, ..] powers) return powers;
+        (double min, double max) =
+            isLog ? (Math.Pow(10, low), Math.Pow(10, high)) : (IsSigned ? low : Math.Max(0, low), high);
+        for (double count = fitting; ; count++)
         {
-            if (isLog) return LogTicks(count);
-            double[] ticks =
-                [.. ValueAxis.RoundTicks(IsSigned ? low : Math.Max(0, low), high, count).Where(at => at <= maxTick)];
+            double[] ticks = [.. ValueAxis.RoundTicks(min, max, count).Where(at => isLog || at <= maxTick)];
             if (ticks.Length > 1) return ticks;
         }
     }

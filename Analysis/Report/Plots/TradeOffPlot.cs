@@ -17,12 +17,10 @@ internal sealed record TradeOffPlot(IReadOnlyList<TradeOff> Charts) : ChartImage
     private TradeView[][] ByCondition => [.. Charts.SelectMany(chart => chart.Views)
         .GroupBy(view => view.Title).Select(views => views.ToArray())];
 
-    private bool IsNumbered => Charts[0].Series.Sum(set => NameByFactors(set.Name).Length) > MaxTotalNameLength;
+    private bool IsNumbered => Views[0].Points.Sum(point => point.Label.Length) > MaxTotalNameLength;
 
     internal override IEnumerable<string> Footnotes =>
-        ListLegendNotes(Views.SelectMany(view => (Facet[])[view.Across, view.Up]))
-        .Concat(
-            KeyLegend.Describe(string.Join('\n', Views.SelectMany(view => view.Points).Select(point => point.Text))));
+        ListLegendNotes(Views.SelectMany(view => (Facet[])[view.Across, view.Up]));
 
     private protected override double Paint(PlotCanvas canvas)
     {
@@ -51,9 +49,7 @@ internal sealed record TradeOffPlot(IReadOnlyList<TradeOff> Charts) : ChartImage
     }
 
     private string NameOf(ChartRow point, int set) =>
-        IsNumbered ? Invariant($"[{set + 1}]") : NameByFactors(point.Label);
-
-    private string NameByFactors(string label) => Descriptions?.ByFactors(label) ?? label;
+        IsNumbered ? Invariant($"[{set + 1}]") : point.Label;
 
     private double DrawView(PlotCanvas canvas, TradeView view, double panelLeft, double top, double width)
     {
@@ -70,9 +66,9 @@ internal sealed record TradeOffPlot(IReadOnlyList<TradeOff> Charts) : ChartImage
     private double WriteNotes(PlotCanvas canvas, TradeView view, double panelLeft, double top, double width)
     {
         double end = top + 4;
-        foreach (string note in GroupRemarks(point => point.Caption))
+        foreach (string note in GroupRemarks(point => point.Text))
             end = canvas.Paragraph(note, panelLeft, end, width);
-        foreach (string note in GroupRemarks(point => point.Problems))
+        foreach (string note in GroupRemarks(point => point.Problem))
             end = canvas.Paragraph($"⚠ {note}", panelLeft, end, width, NodeGlyphs.BadColor);
         return end + 4;
 
@@ -94,11 +90,12 @@ internal sealed record TradeOffPlot(IReadOnlyList<TradeOff> Charts) : ChartImage
         var points = (from set in Enumerable.Range(0, view.Points.Count)
                       from across in view.Across.Rows[set].Marks
                       from up in view.Up.Rows[set].Marks
-                      select (Set: set, Across: across, Up: up, X: x.At(across.Value), Y: y.At(up.Value))).ToArray();
+                      select (Set: set, Across: across, Up: up, X: x.At(across.Position), Y: y.At(up.Position)))
+            .ToArray();
         PointLabels labels = new(canvas, x, y, points.Select(point => (point.X, point.Y)));
         foreach (var point in points)
         {
-            Color color = PlotCanvas.ColorOf(Charts[0].Series[point.Set].Colour);
+            Color color = PlotCanvas.ColorOf(point.Up.Colour);
             if (x.IntervalOf(point.Across) is var (left, right))
                 labels.DrawWhisker(left, point.Y, right, point.Y, color);
             if (y.IntervalOf(point.Up) is var (low, high)) labels.DrawWhisker(point.X, low, point.X, high, color);
@@ -109,7 +106,7 @@ internal sealed record TradeOffPlot(IReadOnlyList<TradeOff> Charts) : ChartImage
             ChartRow row = view.Points[point.Set];
             labels.Write(WarningSignOf(row) + NameOf(row, point.Set), point.X, point.Y, Colors.Black);
             bool isCensored = point.Across.IsCensored || point.Up.IsCensored;
-            canvas.Mark(point.X, point.Y, Charts[0].Series[point.Set].Colour, isCensored);
+            DrawMark(canvas, point.Up with { IsCensored = isCensored }, point.X, point.Y);
         }
     }
 }

@@ -54,10 +54,6 @@ internal sealed class FateText
     public static FateText[] Find(IEnumerable<NodeFateResult> fates) =>
         [.. fates.GroupBy(KeyOf).OrderByDescending(same => same.Key).Select(same => new FateText([.. same]))];
 
-    /// <summary>The same group in the runs of several sets.</summary>
-    public static FateText Merge(IEnumerable<FateText> groups) =>
-        new([.. groups.SelectMany(nodes => nodes.fates)]) { IsGeneral = groups.Any(nodes => nodes.IsGeneral) };
-
     public FateText WithoutTimes() => new(fates) { IsGeneral = true };
 
     /// <summary>How long some nodes took to catch up, after a space; empty without a time.</summary>

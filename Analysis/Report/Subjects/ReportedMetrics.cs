@@ -8,7 +8,7 @@ namespace FlowSim.Analysis.Report;
 /// under <c>decides</c>, and an exposed start is one after which a node runs the wrong rules.</summary>
 internal static class ReportedMetrics
 {
-    /// <summary>Without <c>decides</c>, latencies fill Results up to so many metrics.</summary>
+    /// <summary>Without <c>decides</c>, latencies fill the table up to so many metrics.</summary>
     private const int MinMetrics = 2;
 
     private static readonly string[] DefaultInUpgrades =
@@ -133,7 +133,7 @@ internal static class ReportedMetrics
     public static bool CountsExposure(ScenarioResult result) => result.Divergence is { MainRole: Role.Execution } rates
         && rates.Arms.Any(arm => arm.Exposure is not null);
 
-    /// <summary>Whether Results has exposed starts and their risk: if the scenario names them, or exposure ends by
+    /// <summary>Whether the table has exposed starts and their risk: if the scenario names them, or exposure ends by
     /// itself in all sets.</summary>
     public static bool ShowsExposure(ScenarioResult result) => CountsExposure(result)
         && (result.Divergence!.Arms.All(arm => arm.Exposure is null or { IsZeroByConstruction: true }

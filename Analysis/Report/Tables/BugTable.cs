@@ -7,17 +7,8 @@ namespace FlowSim.Analysis.Report;
 internal static class BugTable
 {
     /// <summary>The conditions under which the release has a bug; empty if the base case has a bug too.</summary>
-    public static string[] ListBugConditions(ScenarioResult result) => HasBug(result, result.Conditions[0]) ? []
+    private static string[] ListBugConditions(ScenarioResult result) => HasBug(result, result.Conditions[0]) ? []
         : [.. result.Conditions.Where(condition => HasBug(result, condition))];
-
-    /// <summary>Whether the study has no sweep, and its conditions are two or more bugs without chances.
-    /// </summary>
-    public static bool Applies(ScenarioResult result) => result.Conditions.Count > 2
-        && ListBugConditions(result).Length == result.Conditions.Count - 1
-        && result.Downtime?.Chances.Count is not > 1 && result.Arms.All(arm => arm.Factors.Count == 0);
-
-    public static string[] Headings(ScenarioResult result) =>
-        [.. result.Conditions.Select(condition => Heading(result, condition))];
 
     /// <summary>A condition's heading. The base case is "no bug" if every other condition is a bug.</summary>
     public static string Heading(ScenarioResult result, string condition) =>

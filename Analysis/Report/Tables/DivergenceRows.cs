@@ -42,10 +42,10 @@ internal static class DivergenceRows
 {
     /// <summary>Describes a rate that is zero because no node could diverge. The assumption must always go with
     /// it.</summary>
-    public const string ByConstruction = "by construction, assuming no bug";
+    public const string ByConstruction = $"{RowLines.ByDesign}, assuming no bug";
 
-    /// <summary>The narrow cell for a zero by construction, and the note that explains it.</summary>
-    public const string ZeroMark = "†", Zero = $"0{ZeroMark}", ZeroNote = $"{ZeroMark} Zero {ByConstruction}.";
+    /// <summary>The cell for such a zero.</summary>
+    public const string Zero = $"0 {RowLines.ByDesign}";
 
     /// <summary>
     /// Replaces the divergence rate of nodes on the old version when it would duplicate the rate of upgraded nodes.

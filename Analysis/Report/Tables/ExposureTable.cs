@@ -106,8 +106,7 @@ internal sealed class ExposureTable(ScenarioResult result)
         }
 
         return new SummaryTable($"Exposure and risk{(DivergenceTable.HasRates(rates) ? " (95% CI)" : "")}",
-            ["", DivergedHeading, StartsHeading, RiskHeading], rows,
-            rates.Arms.Any(arm => arm.Exposure is { IsZeroByConstruction: true }) ? [DivergenceRows.ZeroNote] : []);
+            ["", DivergedHeading, StartsHeading, RiskHeading], rows, []);
 
         static RichText[] Cells(ExposureRow row) =>
             [row.Label, row.Diverged.Content, row.Starts.Content, row.Risk.Content];

@@ -47,7 +47,7 @@ internal static class LimitationsTables
 
         return
         [
-            .. Limitations.Select((words, i) => Row(Invariant($"{i + 1} {words.Removed}"), $"no: {words.Present}",
+            .. Limitations.Select((words, i) => Row(Invariant($"limitation {i + 1}: {words.Present}"), "",
                 mechanism => LimitationCell(mechanism, mechanism.Limitations[i]))),
             Row("goals met", string.Join("; ", Goals.Select(goal => $"{goal.Number} {goal.Text}")), GoalsCell,
                 isDetail: true),
@@ -125,9 +125,9 @@ internal static class LimitationsTables
     {
         (string text, Tone tone) = criterion.IsMet switch
         {
-            true => ("yes", Tone.Good),
-            false => ("no", Tone.Bad),
-            null => ("?", Tone.Plain),
+            true => ("absent", Tone.Good),
+            false => ("present", Tone.Bad),
+            null => ("unknown", Tone.Plain),
         };
         return new(text, tone, criterion.Run, FindRunDescription(mechanism, criterion.Run) ?? DescribeTest());
 

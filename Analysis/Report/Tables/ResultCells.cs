@@ -7,7 +7,7 @@ using static FlowSim.Analysis.Report.RichText;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>Formats the value of each metric, set and condition. Results prints these cells, and the Answer quotes
+/// <summary>Formats the value of each metric, set and condition. The table prints these cells, and the Answer quotes
 /// them.</summary>
 /// <param name="result">The result, with the labels of its arms.</param>
 internal sealed class ResultCells(ScenarioResult result)
@@ -36,13 +36,10 @@ internal sealed class ResultCells(ScenarioResult result)
         if (definition == ScheduleDrift.Drift) return new(KeyMetricText.DescribeSchedule(result, set, condition));
         if (definition.IsWindowMetric && result.Divergence is not null)
             return FormatUpgradeMetric(definition, set, condition);
-        MetricEstimate? metricEstimate = Find(metric, set, condition);
-        if (metricEstimate?.Estimate is not { } value) return null;
+        if (Find(metric, set, condition)?.Estimate is not { } value) return null;
         bool isDeciding = Deciding is [] || Deciding.Contains(PeriodMetrics.WithoutPeriod(metric));
-        // A rare harm to a deciding metric shows in its mean.
-        MetricEstimate shown = isDeciding ? metricEstimate : metricEstimate with { SkewedMean = null };
         MetricFormatter format = new(metric, [value.Value], isDeciding ? SmallestGap(metric) : null);
-        return new KeyCell(ResultTables.Cell(result, format, shown)) { Value = format.Format(value) };
+        return new KeyCell(format.Format(value));
     }
 
     public KeyCell? CalculatedRisk(RatePerCase rate, string set, string condition) =>
@@ -64,7 +61,8 @@ internal sealed class ResultCells(ScenarioResult result)
         RichText interval = share.Ends(UnitAt.Last, "-") is { } ends ? Say($" ({ends})") : "";
         RichText words = (count.Censored > 0 ? "at least " : "") + counts;
         if (count is { Events: 0, Censored: > 0 }) words = $"an unknown number of {count.Total}";
-        return new KeyCell(isZeroByConstruction ? counts + DivergenceRows.ZeroMark : share.MarkBound(counts) + interval)
+        return new KeyCell(isZeroByConstruction ? Say($"{counts} {RowLines.ByDesign}")
+            : share.MarkBound(counts) + interval)
         {
             Value = share,
             IsZeroByConstruction = isZeroByConstruction,

@@ -21,19 +21,12 @@ internal sealed class BaselineLine(ScenarioResult result, Decision decision, Dis
     /// <param name="explained">The sets to leave out, as the next sentence compares them with the candidate.</param>
     public string DescribeCandidate(string candidate, string[] explained)
     {
-        bool beats = standing.Improvers.Contains(candidate);
-        string first = beats ? DescribeWin(candidate, explained) : DescribeLead(candidate);
-        string[] others =
-            [.. (beats ? standing.Improvers.Intersect(leaders) : standing.AheadOfBaseline).Except([candidate])];
-        if (others is []) return first;
-        string verb = (beats, isOne: others.Length == 1) switch
-        {
-            (true, true) => "also beats",
-            (true, false) => "also beat",
-            (false, true) => "is also ahead of",
-            (false, false) => "are also ahead of",
-        };
-        return $"{first} {NameOthers(others)} {verb} {Baseline}{DescribeFlaws(others)}.";
+        if (!standing.Improvers.Contains(candidate)) return DescribeLead(candidate);
+        string win = DescribeWin(candidate, explained);
+        string[] others = [.. standing.Improvers.Intersect(leaders).Except([candidate])];
+        if (others is []) return win;
+        string verb = others is [_] ? "beats" : "beat";
+        return $"{win} {NameOthers(others)} also {verb} {Baseline}{DescribeFlaws(others)}.";
     }
 
     /// <summary>What the runs suggest if no set is ahead of the baseline; null for nothing.</summary>
@@ -41,18 +34,15 @@ internal sealed class BaselineLine(ScenarioResult result, Decision decision, Dis
     {
         string[] rivals = [.. leaders.Except([standing.Baseline])];
         if (rivals.Select(DescribeGainAndLoss).FirstOrDefault(text => text is not null) is { } mixed) return mixed;
-        if (Array.FindAll(rivals, IsLikelyBetter) is [_, ..] likely)
-        {
-            // Prefer a comparison that more seeds can decide: only then does the text ask for them, as the section Next
-            // does.
-            Contrast mostDecidable = likely.SelectMany(standing.ContrastsOf)
-                .Where(contrast => contrast.IsLikelyBeyondMargin)
-                .MaxBy(contrast => contrast.SeedsToDecide is not null)!;
-            return $"{names.Sets(likely)} {(likely is [_] ? "is" : "are")} likely better than {Baseline}, but "
-                + $"{Objection(new(OpenReason.OnlyLikely, mostDecidable))}.";
-        }
+        if (Array.FindAll(rivals, IsLikelyBetter) is not [_, ..] likely) return null;
 
-        return standing.Trailing is [] ? null : $"{Baseline} is ahead of {names.Sets(standing.Trailing)}.";
+        // Prefer a comparison that more seeds can decide: only then does the text ask for them, as the next command
+        // does.
+        Contrast mostDecidable = likely.SelectMany(standing.ContrastsOf)
+            .Where(contrast => contrast.IsLikelyBeyondMargin)
+            .MaxBy(contrast => contrast.SeedsToDecide is not null)!;
+        return $"{names.Sets(likely)} {(likely is [_] ? "is" : "are")} likely better than {Baseline}, but "
+            + $"{Objection(new(OpenReason.OnlyLikely, mostDecidable))}.";
     }
 
     private string DescribeWin(string set, string[] explained)
@@ -72,10 +62,9 @@ internal sealed class BaselineLine(ScenarioResult result, Decision decision, Dis
             return $"is beaten by {names.Sets(better)}";
         (string Relation, IEnumerable<string> Sets)[] groups =
         [
-            ("ahead of", standing.Trailing),
             ("equivalent to", standing.EquivalentToCandidate),
-            ("not separated from",
-                leaders.Except([set, .. standing.Trailing, .. standing.EquivalentToCandidate, .. explained])),
+            ("not shown to be better than",
+                leaders.Except([set,  .. standing.EquivalentToCandidate, .. explained])),
         ];
         string[] clauses =
             [.. groups.Where(group => group.Sets.Any())
@@ -86,8 +75,8 @@ internal sealed class BaselineLine(ScenarioResult result, Decision decision, Dis
     private string NameOthers(string[] sets) =>
         sets.Length > MaxNamed ? Strings.Count(sets.Length, "other set") : names.Sets(sets);
 
-    private string DescribeLead(string set) =>
-        $"{names.Set(set)} is ahead of {Baseline}{(OutageText.AreRare(result) ? " in typical runs" : "")}, but "
+    private string DescribeLead(string set) => $"Inconclusive: {names.Set(set)} has a gain over {Baseline}"
+        + $"{(OutageText.AreRare(result) ? " in typical runs" : "")}, but "
         + $"{Objection(NoVerdict.Find(result, decision, standing.ContrastsOf(set)))}.";
 
     private string Objection(NoVerdict why) => new NoVerdictText(result, why, names.Set).Objection;
@@ -108,7 +97,7 @@ internal sealed class BaselineLine(ScenarioResult result, Decision decision, Dis
         Contrast? gain = Array.Find(contrasts, contrast => contrast.IsAhead),
             loss = Array.Find(contrasts, contrast => contrast.IsBehind);
         if (gain is null || loss is null) return null;
-        return $"{names.Set(set)} is ahead in {BlockTitle.Format(result, gain.Metric, gain.Condition)}, but behind in "
+        return $"{names.Set(set)} gains in {BlockTitle.Format(result, gain.Metric, gain.Condition)}, but loses in "
             + $"{BlockTitle.Format(result, loss.Metric, loss.Condition)}.";
     }
 

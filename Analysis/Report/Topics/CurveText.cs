@@ -4,7 +4,7 @@ using FlowSim.Analysis.Result;
 namespace FlowSim.Analysis.Report;
 
 /// <summary>Words the answer of a sweep over the environment, a node count or an upgrade's inputs: the verdicts by
-/// level, and then the primary metrics along each line of sets.</summary>
+/// level or, without any, the trend of each primary metric.</summary>
 internal sealed class CurveText(ScenarioResult result)
 {
     private readonly CurveLine[] lines = result.Sweep is null
@@ -12,38 +12,23 @@ internal sealed class CurveText(ScenarioResult result)
 
     private readonly LimitRange limitRange = new(result);
 
-    /// <summary>False if an earlier line of the Answer has named the factor.</summary>
-    public bool NamesAxis { get; init; } = true;
-
-    private CurveMetric[] ReportedCurves => field ??=
-    [
-        .. SweepCurve.MetricsByPeriod(result, ListMetrics()).Union(HarmMetrics()).Select((metric, i) =>
-            new CurveMetric(result, lines, metric, isFirst: i == 0)
-            { NamesAxis = i == 0 && NamesAxis && !limitRange.Applies }),
-    ];
-
-    /// <summary>The curve of each deciding metric.</summary>
-    public IEnumerable<RichText> Sentences => ReportedCurves.SelectMany(metric => metric.Sentences());
-
-    private string[] CountedProblems => [.. ReportedCurves.Select(metric => metric.CountedProblem).OfType<string>()];
-
     /// <summary>A sweep of the environment.</summary>
-    public AnswerContent Describe(SweepCurve curve) => WithCurveSentences(new CurveVerdicts(result).Describe(curve))
+    public AnswerContent Describe(SweepCurve curve) => WithTrends(new CurveVerdicts(result).Describe(curve))
         + new AnswerContent
         {
             Reasons = [new UnjudgedLevels(result).Describe()],
             Drawbacks = curve.Levels.SelectMany(level => DrawbackText.Lines(level.Result, level.Result.Drawbacks)),
-            Assumptions = [("levels", RoundingNote()), ("levels", result.JudgesMetrics ? PairingNote(curve) : null)],
+            Details = [RoundingNote(), result.JudgesMetrics ? PairingNote(curve) : null],
         };
 
     /// <summary>Sets that differ in a node count.</summary>
     public AnswerContent Describe(IReadOnlyList<CommitteeResult> committees) =>
-        WithCurveSentences(null) + new AnswerContent
+        WithTrends(null) + new AnswerContent
         {
             Recommended =
                 [.. committees.Where(committee => committee.Exclusion is null).Select(committee => committee.Set)],
-            Assumptions = [("limits", SizeAdvice(result, committees))],
-            Details = LimitText.Exclusions(result, [.. committees.Select(committee => committee.AsPlacedSet)]),
+            Details = [SizeAdvice(result, committees),
+                .. LimitText.Exclusions(result, [.. committees.Select(committee => committee.AsPlacedSet)])],
             Notes = ["Networks of different sizes have different leaders or assignments. Their runs are not paired, "
                 + "so no size wins."],
         };
@@ -53,15 +38,21 @@ internal sealed class CurveText(ScenarioResult result)
     {
         SweepTrend trend = new(result, ReportedMetrics.OfCurve(result).First());
         Contrast? gap = trend.FindLargerGapBetweenSets();
-        return WithCurveSentences(DescribeGap(gap)) + new AnswerContent
+        var diverged = DivergedSets.Of(result);
+        AnswerContent opening = new()
         {
-            Evidence =
+            Verdict = [diverged?.Describe(new(result) { MustNameFactor = true }), DescribeGap(gap)],
+            NamesDivergedSets = diverged is not null,
+        };
+        return opening + WithTrends(null) + new AnswerContent
+        {
+            Extras =
             [
                 .. result.RankingMetricsAsWritten.Select(new RankingCounts(result, new(result)).DescribeCalculatedRisk),
                 .. RankingWriter.ListExcluded(result, result.Decision!, new(result)),
             ],
             Recommended = SweepTrend.Recommended(result),
-            Assumptions = [("seeds", NoVerdictText.AdviseOnSeeds(result, gap ?? trend.Steepest))],
+            Notes = [NoVerdictText.AdviseOnSeeds(result, gap ?? trend.Steepest)],
             Details = LimitText.Exclusions(result, result.Decision!.Ranking),
         };
     }
@@ -78,34 +69,19 @@ internal sealed class CurveText(ScenarioResult result)
         return $"To see which sizes these settings support, add 'limits', such as {example}.";
     }
 
-    /// <summary>The metrics to report, those that the file names first. If it has limits and ranks no sets, that is the
-    /// metric of the limit that bounds the sweep.</summary>
-    private IEnumerable<string> ListMetrics()
-    {
-        bool ranksNoSets = result is { HasDefaultMetric: true, Curve: null or { Levels: [] } };
-        if (limitRange.Applies && ranksNoSets) return [limitRange.BindingLimit.Metric];
-        bool isNamed = result.NamesMetric && CurveLine.FindNumericFactor(result) is not null;
-        return ReportedMetrics.OfCurve(result)
-            .OrderBy(metric => isNamed && !result.RankingMetricsAsWritten.Contains(metric));
-    }
-
-    /// <summary>An upgrade's incorrect seals and halts, which are told whether or not they decide.</summary>
-    private IEnumerable<string> HarmMetrics()
-    {
-        if (!result.Subject.IsUpgrade()) return [];
-        return new[] { WindowMetrics.IncorrectSeal.Name, WindowMetrics.Halted.Name }
-            .Where(harm => result.Divergence!.Arms.Any(arm => PrintedRates.CountOf(arm, harm)?.Events > 0));
-    }
-
-    /// <summary>The verdicts, with the curves' sentences as their evidence; empty if the file judges no
-    /// metric.</summary>
-    /// <param name="verdicts">Null to make those sentences the verdict.</param>
-    private AnswerContent WithCurveSentences(RichText? verdicts)
+    /// <summary>The verdicts or else the trends, beginning with the metrics that the file names. If it has only limits,
+    /// their threshold is the answer.</summary>
+    private AnswerContent WithTrends(RichText? verdicts)
     {
         if (!result.JudgesMetrics) return new();
-        AnswerContent content = new() { CountedProblems = CountedProblems };
-        return verdicts is null ? content with { Verdict = [.. Sentences] }
-            : content with { Verdict = [verdicts], Evidence = [.. Sentences] };
+        if (verdicts is not null || (limitRange.Applies && result.HasDefaultMetric))
+            return new() { Verdict = [verdicts] };
+        bool isNamed = result.NamesMetric && CurveLine.FindNumericFactor(result) is not null;
+        IEnumerable<string> metrics = ReportedMetrics.OfCurve(result)
+            .OrderBy(metric => isNamed && !result.RankingMetricsAsWritten.Contains(metric));
+        RichText?[] trends = [.. SweepCurve.MetricsByPeriod(result, metrics)
+            .Select(metric => new CurveTrend(result, lines, metric).Describe())];
+        return new() { Verdict = trends.Take(1), Extras = trends.Skip(1) };
     }
 
     /// <summary>Relates the shares in the sets' names to the simulated ones; null if they are the same.</summary>

@@ -27,7 +27,7 @@ internal static class DecisionText
         return content + (result.HasDefaultMetric ? JudgeLimits(result, markedResult) : Rank(result))
             + new AnswerContent
             {
-                Assumptions = [DefaultMetric(result)],
+                Notes = [DefaultMetric(result)],
                 Details = LimitText.Exclusions(result, decision.Ranking),
             };
     }
@@ -46,11 +46,7 @@ internal static class DecisionText
         }
 
         // The sweep's opening has the verdict.
-        return content with
-        {
-            Evidence =
-                [.. new CurveText(result).Sentences, .. RankingWriter.ListExcluded(result, decision, new(result))],
-        };
+        return content with { Extras = [.. RankingWriter.ListExcluded(result, decision, new(result))] };
     }
 
     private static AnswerContent Rank(ScenarioResult result)
@@ -72,29 +68,31 @@ internal static class DecisionText
                 .. downtime.Failures(),
             ],
             Details = [inFlowGo is null && downtime.AsksAboutTodaysFlowGo ? downtime.BestChange() : null],
+            NextChoice = FindNextChoice(result),
             Recommended = hasComparablePair ? Recommended(result, inFlowGo ?? decision) : [],
-            Assumptions =
-                [("seeds", hasComparablePair ? NoVerdictText.AdviseOnSeeds(result, inFlowGo ?? decision) : null)],
+            Notes = [hasComparablePair ? NoVerdictText.AdviseOnSeeds(result, inFlowGo ?? decision) : null],
         };
     }
 
-    /// <summary>Names the first set without avoidable symptoms, if the leader has some.</summary>
-    private static string? NameAlternative(ScenarioResult result)
+    /// <summary>The first set without avoidable symptoms, if the leader has some.</summary>
+    private static string? FindNextChoice(ScenarioResult result)
     {
         if (result.Decision is not { HasFrontrunner: true, Leader: { } leader } decision) return null;
         if (result.MayBeBest(leader)) return null;
-        PlacedSet? next = decision.Ranking.FirstOrDefault(placed => placed.IsEligible && result.MayBeBest(placed.Set));
-        if (next is null) return null;
-        string problem = result.AvoidableSymptomsOf(leader).Select(scoped => SymptomText.Noun(scoped.Symptom))
-            .FirstOrDefault("lost transactions");
-        return $"{next.Set} is the next choice if you cannot accept the problem of {leader} ({problem}).";
+        return decision.Ranking.FirstOrDefault(placed => placed.IsEligible && result.MayBeBest(placed.Set))?.Set;
     }
 
-    /// <summary>A row of Assumptions on the metric that ranks the sets. Its text is null if the scenario names
-    /// one.</summary>
-    public static (string Label, RichText? Text) DefaultMetric(ScenarioResult result) =>
-        ("ranking", !result.HasDefaultMetric ? null
-            : $"Ranked by {result.PrimaryMetrics[0]}, because the scenario has no 'decides'.");
+    private static string? NameAlternative(ScenarioResult result)
+    {
+        if (FindNextChoice(result) is not { } next || result.Decision?.Leader is not { } leader) return null;
+        string problem = result.AvoidableSymptomsOf(leader).Select(scoped => SymptomText.Noun(scoped.Symptom))
+            .FirstOrDefault("lost transactions");
+        return $"{next} is the next choice if you cannot accept the problem of {leader} ({problem}).";
+    }
+
+    /// <summary>Names the metric that ranks the sets; null if the scenario names one.</summary>
+    public static string? DefaultMetric(ScenarioResult result) => !result.HasDefaultMetric ? null
+        : $"Ranked by {result.PrimaryMetrics[0]}, because the scenario has no 'decides'.";
 
     /// <summary>The sets that the decision's sentence may call better, ahead, best or equivalent.</summary>
     public static string[] Recommended(ScenarioResult result, Decision decision) =>
@@ -120,15 +118,6 @@ internal static class DecisionText
         return $"{opening}; lengthen the runs, or "
             + (PeriodMetrics.Find(metric) is null ? "remove it from 'decides'" : "name another period under 'decides'");
     }
-
-    /// <summary>Whether the winner wins by the exclusion of its rivals, and not by a gain.</summary>
-    public static bool WinsByExclusion(Decision decision) => decision.Frontrunners.Count == 1
-        && (UnconfirmedRivals(decision).Length > 0 || decision.SetsAt(SetPlace.Beaten).Count == 0
-            || decision.Gains.Count == 0);
-
-    /// <summary>Sets that beat the winner, but may break a limit.</summary>
-    private static string[] UnconfirmedRivals(Decision decision) =>
-        [.. decision.SetsAt(SetPlace.LimitUnconfirmed).Where(set => decision.Beats(set, decision.Frontrunners[0]))];
 
     private static IEnumerable<string> StallNote(ScenarioResult result) => result.Estimates
         .Any(estimate =>

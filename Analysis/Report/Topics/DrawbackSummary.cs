@@ -8,7 +8,7 @@ namespace FlowSim.Analysis.Report;
 /// and any extra blocks that it produces. The details list every drawback.</summary>
 internal sealed class DrawbackSummary(ScenarioResult result)
 {
-    private const int MaxLeaders = 3, MaxNamedMetrics = 2, MaxQuoted = 3;
+    private const int MaxLeaders = 3, MaxNamedMetrics = 2;
 
     /// <summary>These describe how the protocol works, and not what it costs clients or operators. With cruise
     /// control, they often move against the latency.</summary>
@@ -37,39 +37,20 @@ internal sealed class DrawbackSummary(ScenarioResult result)
         return ListBySet(leaders.SelectMany(set => costs[set]));
     }
 
-    /// <summary>Every drawback of the last swept value that meets the limits, as a reader takes that value for
-    /// permitted. Null without any.</summary>
-    public RichText? AtThreshold(string set)
-    {
-        Drawback[] all = [.. PeriodCosts.FindAll(result).Concat(result.Sweep!.Costs)
-            .Where(drawback => drawback.Contrast.Set == set && IsAtThreshold(drawback)
-                && drawback.Kind is not DrawbackKind.LargeChange)];
-        Drawback[] losses = [.. SelectLosses(all).OrderBy(drawback => IsMechanism(drawback.Contrast.Metric))];
-        IEnumerable<RichText> furtherLosses = losses.Skip(MaxQuoted)
-            .GroupBy(drawback => drawback.Kind is DrawbackKind.Worse ? "worse" : ContrastText.Word(drawback.Contrast))
-            .Select(same => (RichText)$"also {same.Key} in {Strings.Joined(Titles(same), "and")}");
-        RichText[] items = [.. losses.Take(MaxQuoted).Select(DescribeLoss), .. furtherLosses, .. OtherDrawbacks(all)];
-        return items is [] ? null : FormatList($"Against {names.Set(set)}", items);
-    }
+    /// <summary>The drawbacks of the last swept values that meet the limits; null without any.</summary>
+    public RichText? AtThresholds() => ListBySet(PeriodCosts.FindAll(result).Concat(result.Sweep?.Costs ?? [])
+        .Where(drawback => IsAtThreshold(drawback) && drawback.Kind is not DrawbackKind.LargeChange));
 
-    /// <summary>A list of drawbacks per set, shared by sets that have the same ones; null without any.</summary>
+    /// <summary>A line of drawbacks per set, shared by sets that have the same ones; null without any.</summary>
     public RichText? ListBySet(IEnumerable<Drawback> drawbacks)
     {
-        RichText[] lists =
+        RichText[] lines =
         [
             .. from ofSet in drawbacks.GroupBy(drawback => drawback.Contrast.Set)
-               let items = ListItems([.. ofSet]).ToArray()
-               group (Set: ofSet.Key, Items: items) by RichText.Concat(items) into same
-               select FormatList($"Against {names.Sets(same.Select(entry => entry.Set))}", same.First().Items),
+            group ofSet.Key by RichText.Join("; ", ListItems([.. ofSet])) into sets
+            select RichText.Say($"Against {names.Label([.. sets])}: {sets.Key}."),
         ];
-        return lists is [] ? null : RichText.Join("\n", lists);
-    }
-
-    /// <summary>A heading with its items. A single item without a colon stays on the heading's line.</summary>
-    private static RichText FormatList(string heading, RichText[] items)
-    {
-        if (items is [var only] && !only.Text.Contains(':')) return $"{heading}: {only}";
-        return AnswerLines.List(heading, items)!;
+        return lines is [] ? null : RichText.Join("\n", lines);
     }
 
     private IEnumerable<string> Leaders(Decision decision)
@@ -117,6 +98,7 @@ internal sealed class DrawbackSummary(ScenarioResult result)
         .. drawbacks.Where(drawback => drawback.Kind is DrawbackKind.Worse or DrawbackKind.NotSignificant)
             .OrderByDescending(IsDeciding).ThenBy(drawback => drawback.Kind)
             .ThenByDescending(drawback => drawback.IsOffSchedule).ThenByDescending(drawback => drawback.IsSerious)
+            .ThenBy(drawback => IsMechanism(drawback.Contrast.Metric))
             .ThenBy(drawback => drawback.Contrast.Reference != result.Sets[0])
             .DistinctBy(drawback => PeriodMetrics.WithoutPeriod(drawback.Contrast.Metric)),
     ];
@@ -127,11 +109,6 @@ internal sealed class DrawbackSummary(ScenarioResult result)
         if (losses is [var mostSevere, ..]) yield return DescribeLoss(mostSevere);
         if (losses.Skip(1).Where(drawback => drawback.Kind is DrawbackKind.Worse).ToArray() is [_, ..] others)
             yield return $"also worse in {NameMetrics(others)}";
-        foreach (RichText item in OtherDrawbacks(drawbacks)) yield return item;
-    }
-
-    private IEnumerable<RichText> OtherDrawbacks(Drawback[] drawbacks)
-    {
         if (Array.FindAll(drawbacks, drawback => drawback.Kind is DrawbackKind.RareHarm) is [_, ..] rare)
             yield return $"rare runs are worse in {NameMetrics(rare)}";
         if (Array.Find(drawbacks, drawback => drawback.Kind is DrawbackKind.MoreBlocks) is { } blocks)

@@ -63,17 +63,6 @@ internal static class EstimateTopic
                    : [input.Name, "no effect", ""],
         ], []);
 
-    /// <summary>One table with the ranges of several sets.</summary>
-    public static SummaryTable TableOfAll(ScheduleEstimate[] all) => new(
-        "Diverged execution nodes: estimates from the schedule", ["", "input", "lowest", "highest"],
-        [
-            .. from estimate in all
-               from row in Table(estimate).Cells.Index()
-               let set = row.Index > 0 ? "" : Say($"{estimate.Set} ({EstimateText.Percent(estimate.Share)} as written)")
-               select (RichText[])[set, .. row.Item],
-        ], [])
-    { LabelColumns = 2 };
-
     private static IEnumerable<ScheduleEstimate> SelectReported(ScenarioResult result) =>
         result.ScheduleEstimates?.Where(estimate => result.HasOnlyOwnSets && estimate.Inputs.Count > 0) ?? [];
 

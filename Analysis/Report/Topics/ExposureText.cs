@@ -17,32 +17,24 @@ internal static class ExposureText
         ArmExposure[] arms =
             [.. rates.Arms.Select(arm => arm.Exposure).OfType<ArmExposure>().Where(arm => !arm.IsZeroByConstruction)];
         if (arms.Length == 0) return null;
-        RichText[] sentences =
-            [.. new[] { DescribeTimeBehind(rates), ExplainNoExposure(arms), BugNote(arms) }.OfType<RichText>()];
+        string? noExposure = arms.All(IsUnexposed)
+            ? "No start was exposed: no execution node ran the new image on old blocks." : null;
+
+        // A zero without an exposed start says nothing of the risk, so the Answer to that question has it.
+        bool isAsked = result.Runs > 1 && ReportedMetrics.ShowsExposure(result)
+            && (result.PrimaryMetrics is not [var main, ..] || RankingLeaders.CountsDivergence(main));
+        RichText?[] remarks =
+            [DescribeTimeBehind(rates), isAsked ? null : noExposure, ExplainNoExposure(arms), BugNote(arms)];
+        RichText[] sentences = [.. remarks.OfType<RichText>()];
         RichText?[] riskText = sentences.Length == 0 ? [] : [RichText.Join(" ", sentences)];
-        bool isRequested = IsRequested(result) && result.Runs > 1;
-        bool hasDiverged = arms.Any(arm => arm is { GrowsWithWindow: true, DivergedPerUpgrade.Value: > 0 });
-        bool reportsPeriod = result.Runs > 1 && (isRequested || hasDiverged);
-        bool isInResults = ReportedMetrics.ShowsExposure(result);
-        string[] periodCaveats = [.. ListPeriodCaveats(rates, arms)];
         ExposureTable table = new(result);
         return new AnswerContent
         {
-            // What the scenario asks about goes into Assumptions, and otherwise into the details and notes.
-            Assumptions =
-            [
-                .. periodCaveats.Where(_ => reportsPeriod).Select(text => ("period", (RichText?)text)),
-                .. riskText.Where(_ => isRequested && isInResults).Select(risk => ("exposure", risk)),
-            ],
-            Details = isRequested && isInResults ? [] : riskText,
-            Notes = reportsPeriod ? [] : [.. periodCaveats],
+            Reasons = [isAsked ? noExposure : null],
+            Details = [.. riskText, .. ListPeriodCaveats(rates, arms)],
             Tables = result.Runs > 1 ? [table.BuildTable(), .. table.ByTimeBehind()] : [],
         };
     }
-
-    /// <summary>Whether the answer is about how often execution nodes diverge.</summary>
-    public static bool IsRequested(ScenarioResult result) =>
-        result.PrimaryMetrics is not [var main, ..] || RankingLeaders.CountsDivergence(main);
 
     /// <summary>How far behind the exposed starts were, which decides their risk.</summary>
     private static RichText? DescribeTimeBehind(DivergenceResult rates)
@@ -76,17 +68,14 @@ internal static class ExposureText
         : null;
 
     /// <summary>Explains a result without an exposed start, although the plan allows one.</summary>
-    private static string? ExplainNoExposure(ArmExposure[] arms)
-    {
-        static bool IsUnexposed(ArmExposure arm) =>
-            arm is { IsExposureTimesRisk: true, Risk: null, DivergedPerUpgrade: { Value: 0, CensoredRuns: 0 } };
-        if (!arms.All(IsUnexposed)) return null;
-        return "No start was exposed: no execution node ran the new image on old blocks, which is the risky event."
-            + (arms.All(arm => arm.PauseOutlastsBackups)
-                ? " The pause at the height ('swap-delay') outlasts the backups' age, so a node with the new image "
-                    + "restores no old block."
-                : "");
-    }
+    private static string? ExplainNoExposure(ArmExposure[] arms) =>
+        arms.All(arm => IsUnexposed(arm) && arm.PauseOutlastsBackups)
+            ? "The pause at the height ('swap-delay') outlasts the backups' age, so a node with the new image "
+                + "restores no old block."
+            : null;
+
+    private static bool IsUnexposed(ArmExposure arm) =>
+        arm is { IsExposureTimesRisk: true, Risk: null, DivergedPerUpgrade: { Value: 0, CensoredRuns: 0 } };
 
     /// <summary>Says why a longer window would show more diverged nodes or exposed starts.</summary>
     private static IEnumerable<string> ListPeriodCaveats(DivergenceResult rates, ArmExposure[] arms)

@@ -15,26 +15,9 @@ internal sealed class FrequencyText(DivergenceResult result, CountedRate rate)
     /// <summary>Whether the sentences give every count.</summary>
     public bool IsComplete => arms.Length <= MaxConditions;
 
-    /// <summary>The runs in which nodes diverged, with one set or several.</summary>
-    public static RichText Describe(DivergenceResult result)
-    {
-        if (result.Arms.All(arm => arm.Set == result.Arms[0].Set))
-            return new FrequencyText(result, CountedRate.DivergedRuns).Sentences();
-        return new DivergenceCounts(result,
-            arm => ArmLabels.WithFlowGoMark(arm.NameWithoutCondition, isInFlowGo: arm.Drawback is null)).Text();
-    }
-
-    /// <summary>A note such as <c> (execution nodes in 3)</c> for a count of diverged runs, which includes every role;
-    /// empty if execution nodes diverged in all of them.</summary>
-    public static string RolesNote(DivergenceArm arm)
-    {
-        Role[] roles = [.. arm.Roles.Where(role => role.Nodes.Events > 0).Select(role => role.Role)];
-        int runsWithExecutionNodes = arm.RunsWithDivergedExecutors;
-        if (roles is [] || runsWithExecutionNodes == arm.RunsWithDivergence.Events) return "";
-        return runsWithExecutionNodes > 0
-            ? FormattableString.Invariant($" (execution nodes in {runsWithExecutionNodes})")
-            : $" (only {Joined(roles.Select(NameOf), "and")} nodes)";
-    }
+    /// <summary>The runs in which nodes diverged.</summary>
+    public static RichText Describe(DivergenceResult result) =>
+        new FrequencyText(result, CountedRate.DivergedRuns).Sentences();
 
     /// <summary>For instance <c>Nodes diverged in 3 of 10 runs.</c> Empty if no condition has anything to
     /// count.</summary>

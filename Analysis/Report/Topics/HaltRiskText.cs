@@ -1,5 +1,4 @@
 using FlowSim.Analysis.Result;
-using static System.FormattableString;
 using static FlowSim.Analysis.Report.RichText;
 using static FlowSim.Analysis.Report.Strings;
 
@@ -9,21 +8,17 @@ namespace FlowSim.Analysis.Report;
 /// release changed their results.</summary>
 internal static class HaltRiskText
 {
-    private static readonly double[] TabulatedShares = [0.0001, 0.001, 0.01, 0.1, 1];
-
     /// <summary>The estimates and their assumptions; null without any.</summary>
     public static AnswerContent? Describe(ScenarioResult result)
     {
         if (result.HaltRisk is not { Estimated: [_, ..] arms } risk) return null;
         ArmHaltRisk? only = FindOnlyArm(result);
-        SummaryTable table = BuildTable(result, arms);
         return new AnswerContent
         {
             Verdict = [only is null ? null : Answer(only.AsWritten!)],
             Reasons = [Basis(result), .. DescribeSafest(result, arms)],
-            Assumptions = risk.BreakEvens.Select(breakEven => ("release", (RichText?)Text(breakEven))),
-            Tables = [table],
-            KeyTableSource = only is null ? null : WithWrittenShare(table, arms),
+            Details = risk.BreakEvens.Select(Text),
+            Notes = [Assumptions(arms)],
         };
 
         RichText Text(ShareBreakEven breakEven)
@@ -75,47 +70,4 @@ internal static class HaltRiskText
         where arm.SaferThan.Any(other => result.Decision?.Beats(arm.Set, other) != true)
         select $"In most runs{MetricFormatter.Under(arm.Condition, result)}, {arm.Set} has fewer critical chunks than "
             + $"{Joined(arm.SaferThan, "and")} (sign test).";
-
-    /// <summary>Puts first what the Answer quotes: the estimates at the study's own share, with their intervals.
-    /// </summary>
-    private static SummaryTable WithWrittenShare(SummaryTable table, ArmHaltRisk[] arms)
-    {
-        List<(string Heading, Func<ShareRisk, RichText> Cell)> columns =
-            [("as written (95% CI)", atShare => FormattedValue.Of(atShare.Risk, Notation.Risk).Compact)];
-        if (arms.Any(arm => arm.OutageSeconds is not null)) columns.Add(("its downtime", Downtime));
-        return table with
-        {
-            Header = ["", .. columns.Select(column => column.Heading), .. table.Header.Skip(1)],
-            Cells = [.. table.Cells.Zip(arms, (row, arm) =>
-                (RichText[])[row[0], .. columns.Select(column => column.Cell(arm.AsWritten!)), .. row.Skip(1)])],
-        };
-
-        static RichText Downtime(ShareRisk atShare) =>
-            atShare.DowntimeSeconds is { } downtimeSeconds
-                ? FormattedValue.Of(downtimeSeconds, Notation.Downtime).Compact : "-";
-    }
-
-    private static SummaryTable BuildTable(ScenarioResult result, ArmHaltRisk[] arms)
-    {
-        string downtime = arms.Any(arm => arm.OutageSeconds is not null) ? " (and downtime, min)" : "";
-        return new SummaryTable($"Estimated halt risk{downtime} by share of changed chunks",
-            ["", "critical (cap)", .. TabulatedShares.Select(share => Notation.Risk.Text(share).Text)],
-            [.. arms.Select(RowOf)], [Assumptions(arms)]);
-
-        RichText[] RowOf(ArmHaltRisk arm)
-        {
-            RichText label = ArmLabels.WithFlowGoMark(result, arm.Set);
-            if (result.Conditions.Count > 1)
-                label = MetricFormatter.Heading(arm.Condition) + PlainTable.GroupMark + label;
-            return
-            [
-                label, Invariant($"{arm.CriticalChunks:0.##} ({arm.MostCriticalChunks})"),
-                .. arm.ByShare.Where(atShare => TabulatedShares.Contains(atShare.Share)).Select(RiskCell),
-            ];
-        }
-
-        static RichText RiskCell(ShareRisk atShare) => Notation.Risk.Text(atShare.Risk.Value)
-            + (atShare.DowntimeSeconds is { } downtimeSeconds
-                ? Say($" ({FormattedValue.Of(downtimeSeconds, Notation.Downtime).Number})") : "");
-    }
 }

@@ -31,9 +31,9 @@ internal static class ImpactText
         return new AnswerContent
         {
             Verdict = isVerdict ? summary : [],
-            Reasons = isVerdict || !scenario.AsksVerdict ? [] : summary,
+            Extras = isVerdict || !scenario.AsksVerdict ? [] : summary,
             Details = scenario.AsksVerdict ? [] : summary,
-            Assumptions = DescribeOmittedRuns(arms, namesArms).Select(text => ("impact", (RichText?)text)),
+            Notes = [.. DescribeOmittedRuns(arms, namesArms)],
             Tables = PeriodChanges.BuildTable(scenario),
             Values = isVerdict ? [] : [.. reported.SelectMany(CoursesOf).Distinct()],
         };
@@ -105,16 +105,6 @@ internal static class ImpactText
             return counts is [] ? null : Strings.Joined(counts, "and");
         }
     }
-
-    public static string Label(MeasureImpact measure) => measure.Name switch
-    {
-        RolloutImpact.Finality => "block finalization time",
-        RolloutImpact.TransactionFinality => "mean time to finality",
-        RolloutImpact.TransactionSeal => "mean time to seal",
-        _ => measure.Name.Replace('-', ' '),
-    };
-
-    public static int Decimals(string measure) => measure is RolloutImpact.SealingLag ? 1 : 3;
 
     /// <summary>A set and period that get a sentence.</summary>
     private sealed record SetPeriod(SamplePeriods Sample, string Where, Period Period);

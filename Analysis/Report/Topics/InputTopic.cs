@@ -28,15 +28,13 @@ internal static class InputTopic
         {
             Verdict = isVerdict ? influences.Concat(comparisons) : [],
             Size = result.Runs == 0 ? $"{Count(result.Nodes, "node")}, estimates without runs" : null,
-            // If the simulated variants give the verdict, the estimates only support it, and get no key table.
+            // If the simulated variants give the verdict, the estimates only support it.
             Details = isVerdict ? [] : influences,
             Reasons = isVerdict ? [] : comparisons,
             Tables = [.. ranked.Select(EstimateTopic.Table)],
-            KeyTableSource = isVerdict ? KeyTableOf(ranked) : null,
-            Assumptions = [("estimates", ranked.Length > 0 ? OneAtATimeNote : null),
-                .. inputs.Skipped.Select(skippedVariant =>
-                    ("variants", (RichText?)$"Skipped {skippedVariant.Variant}: {skippedVariant.Reason}."))],
-            Notes = [.. Notes(inputs, ranked.Length > 0)],
+            Notes = [ranked.Length > 0 ? OneAtATimeNote : null,
+                .. inputs.Skipped.Select(variant => $"Skipped {variant.Variant}: {variant.Reason}."),
+                .. Notes(inputs, ranked.Length > 0)],
         };
     }
 
@@ -49,13 +47,6 @@ internal static class InputTopic
             || result.ScheduleEstimates?.Any(estimate => estimate.Inputs.Count > 0) is true)
         && !result.Problems.Any(problem => problem.IsHalt)
         && sensitivity.Answers.All(answer => SensitivityText.Reversal(answer) is null);
-
-    private static SummaryTable? KeyTableOf(ScheduleEstimate[] estimates) => estimates switch
-    {
-        [] => null,
-        [var only] => EstimateTopic.Table(only),
-        _ => EstimateTopic.TableOfAll(estimates),
-    };
 
     private static string DescribeReversals(IGrouping<string, EstimatedReversal> set)
     {

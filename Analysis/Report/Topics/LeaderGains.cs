@@ -3,41 +3,33 @@ using FlowSim.Analysis.Result;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>Lists the leading sets' gains for the Answer, with a line for each primary metric. Without a significant
-/// gain, it lists the range of the sets' values instead. A gain is a comparison in which a set is better, and a lead
-/// holds the best set's comparisons in one metric under one condition.</summary>
+/// <summary>Words the leading sets' gains for the Answer, one for each primary metric. A gain is a comparison in which
+/// a set is better, and a lead holds the best set's comparisons in one metric under one condition.</summary>
 internal sealed class LeaderGains(ScenarioResult result, Decision decision)
 {
-    private const int MaxLines = 4;
+    private const int MaxGains = 4;
 
-    private readonly ResultCells cells = new(result);
     private readonly MetricLead[] leads = [.. ReportedLeads.List(result, decision)];
     private readonly string[] leaders = RankingLeaders.InAnswerOrder(result, decision);
 
-    /// <summary>The codes of the problems whose counts open the Answer.</summary>
-    public IReadOnlyList<string> CountedProblems { get; init; } = [];
-
     /// <summary>The comparisons whose values the lines give.</summary>
     public Contrast[] QuotedGains => field ??=
-        [.. (decision.Outcome is DecisionOutcome.TradeOff ? GainsOfEachSide() : BestGainPerMetric()).Take(MaxLines)];
+        [.. (decision.Outcome is DecisionOutcome.TradeOff ? GainsOfEachSide() : BestGainPerMetric()).Take(MaxGains)];
 
-    public IEnumerable<RichText> Lists(DisplayNames names)
-    {
-        foreach (IGrouping<string, Contrast> group in QuotedGains.GroupBy(gain => gain.Set))
-            yield return AnswerLines
-                .List($"For {names.Set(group.Key)}", group.Select(gain => DescribeGain(gain, names)))!;
-        IEnumerable<RichText> ranges = LeadsForRanges().Select(lead => DescribeRange(lead, names)).OfType<RichText>();
-        if (AnswerLines.List("Range", ranges) is { } list) yield return list;
-    }
+    /// <summary>A line for each set.</summary>
+    public IEnumerable<RichText> Describe(DisplayNames names) =>
+        from gains in QuotedGains.GroupBy(gain => gain.Set)
+        let name = names.Label([gains.Key])
+        select RichText.Say($"For {name}: {RichText.Join("; ", gains.Select(gain => DescribeGain(gain, names)))}.");
 
-    /// <summary>Both sets' values, as in <c>median finality: 1.92 s, vs 2.66 s with defaults</c>.</summary>
+    /// <summary>Both sets' values, as in <c>median finality 1.92 s, vs 2.66 s with defaults</c>.</summary>
     public static RichText DescribeValues(ScenarioResult result, Contrast pair, DisplayNames names)
     {
         ResultCells cells = new(result);
         RichText value = cells.Words(pair.Metric, pair.Set, pair.Condition);
         RichText other = cells.Words(pair.Metric, pair.Reference, pair.Condition);
         string title = BlockTitle.Format(result, pair.Metric, pair.Condition);
-        return $"{title}: {value}, vs {other} with {names.Set(pair.Reference)}";
+        return $"{title} {value}, vs {other} with {names.Set(pair.Reference)}";
     }
 
     private RichText DescribeGain(Contrast gain, DisplayNames names)
@@ -116,54 +108,12 @@ internal sealed class LeaderGains(ScenarioResult result, Decision decision)
 
     private bool IsOverBaseline(Contrast gain) => gain.Reference == result.Sets[0];
 
-    /// <summary>Whether a gain adds to the counts that open the Answer. Those omit how many of a leader's nodes
-    /// diverged.</summary>
-    private bool IsUnreported(Contrast gain) =>
-        !IsInOpeningCounts(gain.Metric) || (CountedRate.Of(gain.Metric) is null && gain.SetValue > 0);
-
-    private bool IsInOpeningCounts(string metric)
+    /// <summary>Whether a gain adds to the outcomes, which count the harmed runs of a study of divergence. They do not
+    /// compare how many of a leader's nodes diverged.</summary>
+    private bool IsUnreported(Contrast gain)
     {
-        if (CountedRate.Of(metric)?.Code is { } code) return CountedProblems.Contains(code);
-        return RankingLeaders.OpensWithDivergedRuns(result) && RankingLeaders.IsDivergenceMetric(metric);
-    }
-
-    /// <summary>For each metric, the period and condition with the largest difference.</summary>
-    private IEnumerable<MetricLead> LeadsForRanges()
-    {
-        if (QuotedGains is not [] || decision.Outcome is DecisionOutcome.Equivalent) return [];
-        // Beside a gain that the counts of divergence tell, a tie gets no line.
-        bool hasGain = leads.SelectMany(GainsIn).Any(IsOverRealRival);
-        return leads.Where(lead => !IsInOpeningCounts(lead.Metric) && !(hasGain && IsTied(lead)) && !IsLoss(lead))
-            .GroupBy(lead => PeriodMetrics.WithoutPeriod(lead.Metric))
-            .Select(same => same.MaxBy(lead => lead.AllContrasts.Max(contrast => contrast.SizeInMargins))!)
-            .Take(MaxLines);
-    }
-
-    /// <summary>Whether the only leader is worse than a set that is ruled out. Its drawbacks tell that.</summary>
-    private bool IsLoss(MetricLead lead) => leaders is [var only] && CountedRate.Of(lead.Metric) is null
-        && result.Drawbacks.Any(drawback => drawback.Kind is DrawbackKind.Worse
-            && (drawback.Contrast.Set, drawback.Contrast.Metric, drawback.Contrast.Condition) == (only,
-                lead.Metric, lead.Condition));
-
-    private static bool IsTied(MetricLead lead) =>
-        lead.AllContrasts.All(contrast => contrast.Higher + contrast.Lower == 0);
-
-    private RichText? DescribeRange(MetricLead lead, DisplayNames names)
-    {
-        var values = (from set in result.Sets.Intersect(decision.Ranking.Select(placedSet => placedSet.Set))
-                      where !RankingLeaders.StartsFromBaseline(result, decision) || ComparedSets.Contains(set)
-                      let cell = cells.Format(lead.Metric, set, lead.Condition)
-                      where cell is not null
-                      // Waits that never end rank last, by their share.
-                      orderby cell.Value?.EndlessWaits?.Share,
-                          cell.Value?.Value ?? result.Find(lead.Metric, set, lead.Condition)?.Compared?.Value
-                      select (Set: set, cell.Words)).ToArray();
-        if (values.Length < 2) return null;
-        var (low, high) = (values[0], values[^1]);
-        RichText start = $"{BlockTitle.Format(result, lead.Metric, lead.Condition)}: {low.Words} with ";
-        if (values.Any(value => !value.Words.Equals(low.Words)))
-            return $"{start}{names.Set(low.Set)} to {high.Words} with {names.Set(high.Set)}";
-        return start
-            + (values.Length == result.Sets.Count ? "every set" : names.Sets(values.Select(value => value.Set)));
+        if (!RankingLeaders.OpensWithDivergedRuns(result)) return true;
+        return CountedRate.Of(gain.Metric) is null
+            && (!RankingLeaders.IsDivergenceMetric(gain.Metric) || gain.SetValue > 0);
     }
 }

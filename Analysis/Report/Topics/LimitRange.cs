@@ -73,8 +73,6 @@ internal sealed class LimitRange(ScenarioResult result)
             Point[] nearest = NearestBreaches(points);
             yield return $"met{(isRarelyBroken ? " in typical runs" : "")} {NameLevels(met)}"
                 + (nearest is [] ? "" : $", but not at {Joined(nearest.Select(NameBreach), "or")}");
-            foreach (IGrouping<string?, Point> harmed in met.GroupBy(NameHarm).Where(same => same.Key is not null))
-                yield return $"met despite {harmed.Key} {NameLevels([.. harmed])}";
         }
         else if (missed is not [])
         {
@@ -110,15 +108,6 @@ internal sealed class LimitRange(ScenarioResult result)
     }
 
     private BoundResult WorstLimit(Point point) => limitsBySet[point.Set].MaxBy(bound => bound.Verdict)!;
-
-    /// <summary>A level's gravest symptom, without which "met" would read as an all-clear; null for none.</summary>
-    private string? NameHarm(Point point)
-    {
-        if (result.Problems.Any(problem => problem.IsHalt && problem.Set == point.Set)) return "a halt";
-        ScopedSymptom? mostSevere =
-            SymptomLabel.WithoutConsequences(result.SymptomsNotAvoidedBy(point.Set)).FirstOrDefault();
-        return mostSevere is null ? null : SymptomLabel.NounOf(mostSevere.Symptom);
-    }
 
     /// <summary>A level with the limit that it breaks and the condition, where there are several.</summary>
     private string NameBreach(Point point)

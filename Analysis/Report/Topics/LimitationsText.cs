@@ -24,14 +24,13 @@ internal static class LimitationsText
                 + Invariant($"{Ordering.All.Count} orderings x {Strings.Count(scenario.Seeds, "seed")}"),
             Evidence = [.. ListEvidence(result)],
             Details = [.. Counts(result)],
-            KeyTableSource = Table(result, "", [.. SummaryRows(result).Where(row => !row.IsDetail)]),
-            Tables = [Table(result, "", SummaryRows(result)), .. orderingTables.Where(table => table.Rows.Count > 0)],
+            Tables = [.. orderingTables.Where(table => table.Rows.Count > 0)],
             Drawbacks = [.. result.Mechanisms.Where(mechanism => mechanism.Assumes.Count > 0).Select(mechanism =>
                 $"{mechanism.Name}: unlike in flow-go, {string.Join(", and ", mechanism.Assumes)}.")],
             Notes =
             [
                 $"Goals: {string.Join("; ", Goals.Select(goal => $"({goal.Number}) {goal.Text}"))}.",
-                .. result.OtherAssumptions,
+                .. result.Assumptions,
             ],
         };
     }
@@ -45,8 +44,10 @@ internal static class LimitationsText
                 + Invariant($"have a run so far, and a node diverges in {divergingOrderings} of them.");
         string[] unmet = [.. current.Limitations.Where(criterion => criterion.IsMet is false)
             .Select(criterion => Invariant($"{criterion.Number}"))];
+        string[] named = [.. current.Limitations.Where(criterion => criterion.IsMet is false)
+            .Select(criterion => Invariant($"{criterion.Number} ({Limitations[criterion.Number - 1].Present})"))];
         string status = "shows no limitation in the runs so far";
-        if (unmet.Length > 0) status = $"still has limitation{(unmet.Length == 1 ? "" : "s")} {JoinWithAnd(unmet)}";
+        if (unmet.Length > 0) status = $"still has limitation{(unmet.Length == 1 ? "" : "s")} {JoinWithAnd(named)}";
         else if (current.Limitations.All(criterion => criterion.IsMet is true)) status = "removes all four limitations";
         List<string> clauses =
             [Invariant(

@@ -16,6 +16,6 @@ internal static class LivenessText
             return new AnswerContent { Notes = ["No operator was late."] };
         RichText sentence = $"Late nodes per run: {Notation.Count.Range(nodes.Least, nodes.Most)}, with "
             + RichText.Say($"{Notation.Tenths.Range(weight.Least, weight.Most)} of the consensus weight.");
-        return new AnswerContent { Assumptions = [("operators", sentence)] };
+        return new AnswerContent { Details = [sentence] };
     }
 }

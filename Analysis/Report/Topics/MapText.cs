@@ -12,24 +12,20 @@ internal static class MapText
     /// <summary>The share of a cell's runs that must meet the outcome for it to hold there.</summary>
     public const double MinShareToHold = 0.9;
 
-    private const int MaxFurtherLines = 3;
-
     public static AnswerContent Describe(ScenarioResult result)
     {
         MapResult map = result.Map!.ForDisplay;
-        SummaryTable table = Table(map);
-        AnswerContent tables = new() { Tables = [table], KeyTableSource = table };
-        if (result.Unchanged.NoSetCanDiffer) return tables;
+        AnswerContent notes = new() { Notes = [.. UncountedNotes(map)] };
+        if (result.Unchanged.NoSetCanDiffer) return notes;
         List<RichText> verdict = [Answer(map)];
         IGrouping<string, MapCellResult>[] lines = Lines(map);
         if (!lines.SelectMany(line => line).All(OutcomeHolds))
         {
-            foreach (IGrouping<string, MapCellResult> line in lines.Skip(1).Take(MaxFurtherLines))
-                verdict.Add($"With {NameOf(map, line)}, that holds {DescribeBoundary(map, line)}.");
-            if (lines.Length > 1 + MaxFurtherLines) verdict.Add("Results has the other cases.");
+            verdict.AddRange(lines.Skip(1).Select(line =>
+                Say($"With {NameOf(map, line)}, that holds {DescribeBoundary(map, line)}.")));
         }
 
-        return tables with
+        return notes with
         {
             Recommended = [.. map.Cells.Where(cell => cell.Met.Events > 0).Select(cell => cell.Set)],
             Verdict = verdict,
@@ -88,15 +84,6 @@ internal static class MapText
     private static string RunCounts(MapCellResult cell) => Invariant($"{cell.Met.Events}/{cell.Met.Total}");
 
     public static string Outcome(MapResult map) => LimitText.DescribeBounds(map.Metric, map.Min, map.Max);
-
-    /// <summary>The runs of each cell that meet the outcome.</summary>
-    private static SummaryTable Table(MapResult map) => new($"Runs in which {Outcome(map)} (95% CI)",
-        [$"{map.YName} \\ {map.XName}", .. map.Cells.Select(cell => cell.X).Distinct()],
-        [.. map.Cells.GroupBy(cell => cell.Y, Cell).Select(row => (RichText[])[row.Key, .. row])],
-        UncountedNotes(map));
-
-    private static RichText Cell(MapCellResult cell) => cell.Met.Share is not { } share ? "-"
-        : Say($"{RunCounts(cell)} ({FormattedValue.Of(share, Notation.WholePercent).Ends(UnitAt.Last, "-")})");
 
     private static List<string> UncountedNotes(MapResult map)
     {

@@ -9,11 +9,10 @@ internal static class ModelText
 {
     public static AnswerContent Describe(ScenarioResult result)
     {
-        ILookup<bool, JoinerShare> joinersByIsFarOff = (result.Joiners ?? []).ToLookup(JoinerText.IsFarOff);
         bool needsRelease = result is { Sets: [var only], RareCause: null, RuleRollouts: null }
             && !result.IsInFlowGo(only);
 
-        // Only sensitivity and robustness need this row. The other kinds of study name the period above their Results.
+        // Only sensitivity and robustness need this sentence. Other tables name the period.
         FaultPeriod[] periods = result is { Sensitivity: null, Robustness: null } ? []
             : [.. result.RankingMetrics.SelectMany(metric => PeriodText.FindFaultPeriods(result, metric))];
         return new AnswerContent
@@ -29,29 +28,13 @@ internal static class ModelText
             ],
             Details =
             [
-                .. JoinerText.Lines(joinersByIsFarOff[false]),
+                .. JoinerText.Lines(result.Joiners ?? []),
                 ResultTables.IsAboutTransactions(result) ? ResultTables.TimeVersusLatencyNote : null,
-            ],
-            Assumptions =
-            [
-                .. result.AssumptionRows.Where(assumption => !assumption.IsStatedInFile)
-                    .Select(assumption => (assumption.Label, (RichText?)assumption.Text)),
-                ("network",
-                    result.IsConsensusOnly && result.AssumptionRows is [] ? "Only consensus was simulated." : null),
-                ("release", result is { AssumptionRows: [], Divergence.Assumptions: [var rules] } ? rules : null),
-                ("load", !result.HasNoTransactions ? null
-                    : "No transaction was measured, so the outcomes cover only blocks."),
-                ("period", periods is [] ? null : $"Latencies hold only for runs of {PeriodText.Length(periods)}."),
-                ("time", CompressionText.Assumption(result)),
-                ("capacity", !result.DependsOnCapacity ? null
-                    : "Capacities follow from assumed processing times; put measured ones under 'processing'."),
-                .. JoinerText.Lines(joinersByIsFarOff[true]).Select(text => ("nodes", (RichText?)text)),
+                result.HasNoTransactions ? "No transaction was measured, so the outcomes cover only blocks." : null,
+                periods is [] ? null : $"Latencies hold only for runs of {PeriodText.Length(periods)}.",
             ],
             Notes =
             [
-                // The file states these itself.
-                .. result.AssumptionRows.Where(assumption => assumption.IsStatedInFile)
-                    .Select(assumption => $"{assumption.Label}: {assumption.Text}"),
                 .. PeriodText.Notes(result, result.Estimates.Select(estimate => estimate.Metric)),
             ],
         };

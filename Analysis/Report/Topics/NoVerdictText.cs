@@ -21,8 +21,8 @@ internal sealed class NoVerdictText(ScenarioResult result, NoVerdict why, Func<s
     /// <summary>Whether it begins a sentence. A set's name keeps its case there.</summary>
     public bool StartsSentence { get; init; }
 
-    /// <summary>The reason as a clause to follow "but", with any advice. Advice on seeds is left to the section
-    /// Assumptions.</summary>
+    /// <summary>The reason as a clause to follow "but", with any advice. Advice on seeds is left to the
+    /// details.</summary>
     public string Objection => WordReason() switch
     {
         (var clause, { } advice) when !why.NeedsSeeds => $"{clause}; {advice}",
@@ -37,7 +37,7 @@ internal sealed class NoVerdictText(ScenarioResult result, NoVerdict why, Func<s
     public static string? Hint(Contrast? change) =>
         change is { IsUndecidedButNonzero: true } ? $"margin {MarginOf(change)}; {Forecast(change)}" : null;
 
-    /// <summary>What more seeds can do for a decision, as a row of Assumptions; null if nothing is open.</summary>
+    /// <summary>What more seeds can do for a decision, as a sentence; null if nothing is open.</summary>
     public static string? AdviseOnSeeds(ScenarioResult result, Decision decision)
     {
         var why = NoVerdict.Find(result, decision);
@@ -80,14 +80,13 @@ internal sealed class NoVerdictText(ScenarioResult result, NoVerdict why, Func<s
     {
         if (why.IsCensored) return $"{CapitalizeIfFirst("the runs")} cannot separate {Rivals()}, because {Objection}";
 
-        // These reasons are whole statements. The others object to a set that is ahead.
+        // These reasons are whole statements. The others object to a set that has a gain.
         if (why.Change is not { } pair || why.Reason is CannotDiffer or SlowerNetwork or WithinMargin or Noise)
             return why.Reason is NoMetric or MistimedRejoins ? CapitalizeIfFirst(Objection) : Objection;
         string relation = why.Reason switch
         {
-            StallsLonger => "looks better than",
             OnlyLikely => "is likely better than",
-            _ => "is ahead of",
+            _ => "has a gain over",
         };
         return $"{nameSet(pair.Set)} {relation} {nameSet(pair.Reference)}, but {Objection}";
     }

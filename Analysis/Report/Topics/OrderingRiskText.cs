@@ -32,14 +32,11 @@ internal sealed class OrderingRiskText(RareCauseResult result)
             Size = $"{NetworkText.Size(first)}, {strategies}{Count(seeds, "seed")}{strata}"
                 + CompressionText.SizeSuffix(first),
             Evidence = Strategies.Select(DescribeIncorrectSeals),
-            Assumptions =
-                [.. Strategies.SelectMany(DescribeStrata).Select(text => ("strata", (RichText?)text)),
-                    ("period", TruncationNote)],
             Tables = [.. Strategies.Select(StrataTable)],
-            KeyTableSource = TotalsTable(),
-            Details = [.. RareCauseText.ExplainNoGain(screening)],
+            Details = [.. Strategies.SelectMany(DescribeStrata), TruncationNote,
+                .. RareCauseText.ExplainNoGain(screening)],
             Drawbacks = [.. Drawbacks(first)],
-            Notes = [.. Notes(), .. RareCauseTopic.CommonNotes(result), .. first.OtherAssumptions],
+            Notes = [.. Notes(), .. RareCauseTopic.CommonNotes(result), .. first.Assumptions],
         };
     }
 
@@ -153,13 +150,6 @@ internal sealed class OrderingRiskText(RareCauseResult result)
         static RichText Cell(StratumRisk? risk) =>
             risk is null ? "no run" : Say($"{risk.Events}/{risk.Runs}: {WithInterval(risk)}");
     }
-
-    private SummaryTable TotalsTable() => new("Total risk per upgrade (95% CI)",
-        ["", "halted", "incorrect seal"],
-        [
-            .. Strategies.Select(strategy => (RichText[])[RareCauseTopic.NameWithFlowGoMark(result, strategy),
-                TotalCell(Total(strategy, RiskOutcome.Halt)), TotalCell(Total(strategy, RiskOutcome.IncorrectSeal))]),
-        ], []);
 
     private RichText TotalCell(StratumRisk total) =>
         total.Events > 0 && HasOnlyUpperBound(total) ? FormatInterval(total) : WithInterval(total);

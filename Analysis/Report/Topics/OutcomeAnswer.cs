@@ -1,102 +1,109 @@
 using FlowSim.Analysis.Measures;
 using FlowSim.Analysis.Metrics;
 using FlowSim.Analysis.Result;
-using static FlowSim.Analysis.Report.MetricFormatter;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>Writes the Answer's section on outcomes: what differs, set by set, then what all sets have, and what none
-/// had. If the Answer gives a verdict, it has only each set's most severe problem.</summary>
-/// <param name="recommendedSets">The sets that the verdict speaks well of.</param>
-/// <param name="countedCodes">The codes of the findings whose runs the verdict has counted.</param>
-internal sealed class OutcomeAnswer(Outcomes outcomes, IReadOnlyList<string> recommendedSets,
-    IReadOnlyList<string> countedCodes)
+/// <summary>Writes the Answer's lines on what happened. After a verdict, they have only the problems that bear on
+/// it.</summary>
+/// <param name="verdict">What the other topics say.</param>
+internal sealed class OutcomeAnswer(Outcomes outcomes, AnswerContent verdict)
 {
+    /// <summary>A lone set is told with so many of its measures. The table has the others.</summary>
+    private const int MaxMeasures = 2;
+
     private readonly ScenarioResult result = outcomes.Result;
 
-    public AnswerContent Write() =>
-        new() { Outcomes = result.AsksVerdict ? [.. DescribeProblems()] : [.. DescribeAll()] };
+    private readonly DisplayNames names =
+        new(outcomes.Result, marksNotInFlowGo: !verdict.NamesDivergedSets) { MustNameFactor = true };
 
-    private IEnumerable<RichText?> DescribeAll()
+    public AnswerContent Write()
     {
-        DisplayNames names = new(result) { MustNameFactor = true };
+        if (result.AsksVerdict && verdict.Verdict.Any(line => line is not null))
+        {
+            Fact[] problems = [.. new HarmFacts(outcomes).List().Where(IsProblem).Where(IsUncounted)];
+            return new() { Outcomes = [.. Describe(new OutcomeComparison(outcomes, problems))] };
+        }
+
         OutcomeComparison comparison = new(outcomes);
-        AbsentHarms absences = new(outcomes);
-        Places places = new(result, names);
-        SetLines lines = new(comparison, places, absences);
-        bool mayDiffer = comparison.Scopes.Length > 1 && !result.Unchanged.NoSetDiffers;
-        IEnumerable<RichText?> sentences = result.Control is not null
-            ? new ControlLines(outcomes.WithControl(), lines).Write()
-            : [lines.Write() ?? (mayDiffer ? "No outcome differs clearly." : null),
-                .. DescribeCommon(comparison, lines, places)];
-        foreach (RichText? sentence in sentences) yield return sentence;
-        if (comparison.QuickReturns is [_, ..] returns)
+        OutcomeLine[] lines = [.. result.Control is null ? DescribeAll(comparison)
+            : new ControlLines(outcomes.WithControl()).Write()];
+        bool seemsGain = IsLowerOnSlower(lines) || lines.SelectMany(line => line.Facts).Any(IsLowerThanInControl);
+        return new()
         {
-            double longest = returns.Max(fate => fate.Size!.Value);
-            // With a range from 0, the text says "within".
-            yield return $"Returning nodes caught up{FateText.DescribeCatchUp([0, longest])}.";
-        }
-
-        foreach (RichText? risk in new RankingCounts(result, names).DescribeCalculatedRisks()) yield return risk;
-        if (absences.ListDenials(lines.HasReportedStall).ToArray() is [_, ..] absent)
-            yield return $"{Capitalized(Strings.Listed(absent))}.";
-        yield return names.DescribeUnmarkedSets();
-
-        // A slower network can show a lower latency. Only medians get that caveat: the effect is too small for tails.
-        Fact[] latencies = Array.FindAll(comparison.Differing,
-            fact => fact.Metric == ArrivalObserver.FinalP50.Name && result.LoweredBySlowness.Contains(fact.Metric));
-        if (latencies.Any(high => latencies.Any(low => IsLowerOnSlower(high, low))))
-            yield return NetworkText.SlowerIsNoGain;
-    }
-
-    /// <summary>Whether a latency is clearly lower with a set that may be the slower network. In a sweep of the
-    /// environment, that is a set at a harder level of the same line.</summary>
-    private bool IsLowerOnSlower(Fact high, Fact low)
-    {
-        bool isClearlyLower = low.Topic == high.Topic && low.Grade > high.Grade;
-        if (!isClearlyLower) return false;
-        return result.Curve is null || CurveLine.ListAll(result).Any(line =>
-            line.Points.Select(point => point.Set).SkipWhile(set => set != high.Scope.Set).Contains(low.Scope.Set));
-    }
-
-    private IEnumerable<RichText?> DescribeProblems()
-    {
-        Fact[] problems = [.. new HarmFacts(outcomes).List().Where(IsProblem)];
-
-        // A topic that is reported for one set is reported for all, or it would seem specific to that set.
-        HashSet<string> topics = [.. problems.DistinctBy(fact => fact.Scope.Set)
-            .Concat(problems.Where(IsAlwaysReported)).Select(fact => fact.Topic)];
-        Fact[] mentioned = [.. problems.Where(fact => topics.Contains(fact.Topic) && !IsCountedByVerdict(fact))];
-        OutcomeComparison comparison = new(outcomes, mentioned);
-        Places places = new(result, new DisplayNames(result, marksNotInFlowGo: false));
-        SetLines lines = new(comparison, places, absences: null)
-        {
-            // A map's verdict and table already go cell by cell.
-            MaxLines = result.Map is null ? Strings.MaxNamedSets : 0,
-            Recommended = result.Map is null ? recommendedSets : [],
+            Outcomes = [.. lines, .. DescribeDivergenceRisk(comparison.All)],
+            Reasons = [names.DescribeUnmarkedSets(), seemsGain ? NetworkText.SlowerIsNoGain : null],
         };
-        return [lines.Write(), .. DescribeCommon(comparison, lines, places)];
     }
 
-    /// <summary>Several sets share one sentence. A lone set gets one for each fact.</summary>
-    private static IEnumerable<RichText> DescribeCommon(OutcomeComparison comparison, SetLines lines, Places places)
+    private IEnumerable<OutcomeLine> DescribeAll(OutcomeComparison comparison)
     {
-        if (comparison.Common is []) return [];
-        if (comparison.Scopes.Length > 1)
-        {
-            string allScopes = Capitalized(places.Locate(comparison.Scopes).TrimStart());
-            return [$"{allScopes}, "
-                + $"{RichText.Join("; ", comparison.Common.Select(alike => lines.DescribeFacts(alike)))}."];
-        }
-
-        return comparison.Common.Select(alike => Capitalized(lines.DescribeFacts(alike)) + ".");
+        if (comparison is { Scopes.Length: > 1, Differing: [] } && !result.Unchanged.NoSetDiffers)
+            yield return OutcomeLine.Sentence("no outcome differs clearly");
+        foreach (OutcomeLine line in Describe(comparison)) yield return line;
+        if (comparison.Scopes.Length > 1 && DescribeQuickReturns(comparison.All) is { } returns) yield return returns;
     }
 
-    /// <summary>Whether the verdict's counts already tell a fact. They omit what happened after the counted period, and
-    /// that halts ended.</summary>
-    private bool IsCountedByVerdict(Fact fact) => fact.Finding is { IsLate: false } finding
-        && countedCodes.Contains(finding.Code)
-        && !finding.Occurrences.Any(found => HaltFindings.LabelIfNotPermanent(found) is not null);
+    /// <summary>One sentence for the sets whose returning nodes all caught up quickly; null for none.</summary>
+    private OutcomeLine? DescribeQuickReturns(Fact[] facts)
+    {
+        FindingScope[] faredWorse = [.. facts.Where(fact => !fact.IsQuickReturn
+            && (fact.IsRequested || fact.IsFatal || fact.Rank is OutcomeRank.LostNodes)).Select(fact => fact.Scope)];
+        Fact[] returns = Array.FindAll(facts, fact => fact.IsQuickReturn && !faredWorse.Contains(fact.Scope));
+        if (returns is []) return null;
+        string where =
+            faredWorse is [] ? "" : new Places(result, names).Locate([.. returns.Select(fact => fact.Scope)]);
+
+        // With a range from 0, the text says "within".
+        RichText time = FateText.DescribeCatchUp([0, returns.Max(fate => fate.Size!.Value)]);
+        return OutcomeLine.Sentence($"returning nodes caught up{time}{where}", returns);
+    }
+
+    private IEnumerable<OutcomeLine> Describe(OutcomeComparison comparison)
+    {
+        if (comparison.Scopes.Length > 1)
+            return new SetLines(comparison, new Places(result, names)).Write(hasHeading: !verdict.NamesDivergedSets);
+
+        // A lone set has room to say whether its plan went through, even beside a fatal harm.
+        Fact[] facts = Array.FindAll(comparison.All,
+            fact => !fact.IsMinor && (fact.IsStep || fact.MattersAmong(comparison.All)));
+        return facts.Except(facts.Where(fact => fact.IsMeasure).Skip(MaxMeasures))
+            .Select(fact => OutcomeLine.Sentence(fact.Tell(), fact));
+    }
+
+    /// <summary>What an upgrade without a verdict says on divergence, beyond the runs that had one.</summary>
+    private IEnumerable<OutcomeLine> DescribeDivergenceRisk(Fact[] facts)
+    {
+        if (result.Divergence is not { } rates || outcomes.All.Any(found => found.Severity is FindingSeverity.Error))
+            return [];
+
+        // Beside a graver harm, that no node diverged is no answer.
+        bool isAnswered = rates.Arms.Any(arm => arm.RunsWithDivergence.Events > 0 || arm.Runs == 0)
+            || (facts.Any(fact => fact.Rank < OutcomeRank.Stall)
+                && !rates.Arms.Any(arm => arm.UnobservedNodes > 0 || arm.HasOlderBackups));
+        return new RankingCounts(result, names).DescribeCalculatedRisks()
+            .Prepend(isAnswered ? null : DivergenceText.Deny(UpgradeEvidence.RatesNamedBySet(result)))
+            .OfType<RichText>().Select(text => new OutcomeLine(text, []));
+    }
+
+    /// <summary>Whether a line tells a median latency that is lower with a set that may be the slower network. In a
+    /// sweep of the environment, that is a set at a harder level of the same line.</summary>
+    private bool IsLowerOnSlower(OutcomeLine[] lines) => lines.Any(line => line.Facts is [var high, .., var low]
+        && high.Metric == ArrivalObserver.FinalP50.Name && result.LoweredBySlowness.Contains(high.Metric)
+        && low.Grade > high.Grade && (result.Curve is null || CurveLine.ListAll(result).Any(curve =>
+            curve.Points.Select(point => point.Set).SkipWhile(set => set != high.Scope.Set).Contains(low.Scope.Set))));
+
+    /// <summary>Whether a fact is a median finality latency that the faults lowered.</summary>
+    private bool IsLowerThanInControl(Fact fact) => result.Control is { Outcomes: var control }
+        && fact is { IsMeasure: true, Metric: { } metric, Size: { } size }
+        && PeriodMetrics.WithoutPeriod(metric) == ArrivalObserver.FinalP50.Name
+        && size.Value < (control[OutcomeValue.MedianFinality] ?? control[OutcomeValue.MedianLatency])?.Value;
+
+    /// <summary>Whether the verdict's counts lack a fact. They omit what happened after the counted period, and that
+    /// halts ended.</summary>
+    private bool IsUncounted(Fact fact) => fact.Finding is not { IsLate: false } finding
+        || !verdict.CountedProblems.Contains(finding.Code)
+        || finding.Occurrences.Any(found => HaltFindings.LabelIfNotPermanent(found) is not null);
 
     private bool IsProblem(Fact fact) => fact.Finding switch
     {
@@ -105,18 +112,16 @@ internal sealed class OutcomeAnswer(Outcomes outcomes, IReadOnlyList<string> rec
         null => fact.Size!.Value > Stall.OutageSeconds / 2
             && outcomes.All.Any(finding => finding.Rule.Rank is OutcomeRank.Stall),
         { Code: LossFindings.Code } => result.RareCause is null && result.Sets.Any(BearsOnVerdict),
-        var finding => finding.Rule.Mention is not Mention.Never,
+        { Rule: var rule } => fact.IsFatal || rule.Mention is not Mention.Never
+            || result.PrimaryMetrics.Contains(rule.Rate?.Metric),
     };
-
-    private static bool IsAlwaysReported(Fact fact) =>
-        fact.Finding is { Rule.Mention: Mention.Always } or { Code: LossFindings.Code };
 
     /// <summary>Whether a set's refused and lost transactions could change how the verdict is read.</summary>
     private bool BearsOnVerdict(string set)
     {
         if (!outcomes.All.Where(finding => finding.Code is LossFindings.Code).SelectMany(finding => finding.Occurrences)
             .Any(loss => loss.Scope.Set == set)) return false;
-        if (recommendedSets.Contains(set) && result.MayLoseMore(set)) return true;
+        if (verdict.Recommended.Contains(set) && result.MayLoseMore(set)) return true;
 
         // A study of one kind of loss must not hide the other.
         if (result.PrimaryMetrics.Select(MetricCatalogue.Named).Any(LossMetrics.CountsFailures)) return true;

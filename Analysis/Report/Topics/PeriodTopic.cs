@@ -13,7 +13,7 @@ internal static class PeriodTopic
 {
     public static AnswerContent Describe(ScenarioResult result)
     {
-        AnswerContent content = new() { Assumptions = [("schedule", DescribeUnjudgedSchedule(result))] };
+        AnswerContent content = new() { Details = [DescribeUnjudgedSchedule(result)] };
         if (FindPeriodMetricsWithoutDisturbance(result) is [_, ..] periodMetrics)
         {
             string have = periodMetrics is [_] ? "has" : "have";
@@ -32,8 +32,7 @@ internal static class PeriodTopic
 
             // These explain a ranking, for which a file with only limits does not ask.
             Reasons = result.HasDefaultMetric ? [] : [ExplainWorstPeriod(result, samples), ShortRuns.Sentence(result)],
-            Assumptions = samples.GroupBy(sample => sample.Condition)
-                .Select(same => ("period", (RichText?)DescribeTimes(result, [.. same]))),
+            Details = [.. samples.GroupBy(sample => sample.Condition).Select(same => DescribeTimes(result, [.. same]))],
         };
     }
 
@@ -44,7 +43,7 @@ internal static class PeriodTopic
             .Where(metric => PeriodMetrics.Find(metric) is not null && SamplePeriods.AreWholeRuns(result)),
     ];
 
-    /// <summary>A latency in all its periods, as a row of Results; none if it was not measured.</summary>
+    /// <summary>A latency in all its periods, as a sentence; none if it was not measured.</summary>
     public static RichText[] DescribeByPeriod(SamplePeriods sample, string latency, string where = "")
     {
         RichText[] values =

@@ -17,7 +17,7 @@ internal sealed class RankingCounts(ScenarioResult result, DisplayNames names)
     public string[] CountedProblems => [.. result.RankingMetricsAsWritten.Select(RateOf).OfType<CountedRate>()
         .Where(rate => TextOf(rate).IsComplete && !IsZero(rate)).Select(rate => rate.Code).OfType<string>()];
 
-    /// <summary>Null unless Results has the metric as a count.</summary>
+    /// <summary>Null unless the table has the metric as a count.</summary>
     public CountedRate? RateOf(string metric) => result.Divergence is null ? null : CountedRate.Of(metric);
 
     /// <summary>Says how often something happened with the only set. Null for a problem, such as halts, under too many
@@ -36,7 +36,7 @@ internal sealed class RankingCounts(ScenarioResult result, DisplayNames names)
         : result.RankingMetricsAsWritten.DefaultIfEmpty(ExposureMetrics.DivergedPerUpgrade.Name)
             .Select(DescribeCalculatedRisk);
 
-    /// <summary>The calculated risks that Results has beside a deciding metric; null for none.</summary>
+    /// <summary>The calculated risks that the table has beside a deciding metric; null for none.</summary>
     public RichText? DescribeCalculatedRisk(string metric)
     {
         if (FindAccompanyingRate(metric) is not { } rate) return null;

@@ -6,7 +6,7 @@ using FlowSim.Analysis.Statistics;
 namespace FlowSim.Analysis.Report;
 
 /// <summary>Writes the Answer of a ranked comparison: the decision, what speaks for each leader, and which sets are
-/// ruled out. A study of divergence opens with its counts.</summary>
+/// ruled out. A study of divergence opens with the sets that diverged.</summary>
 /// <param name="result">The result, with the labels of its arms.</param>
 internal sealed class RankingWriter(ScenarioResult result, Decision decision)
 {
@@ -25,27 +25,31 @@ internal sealed class RankingWriter(ScenarioResult result, Decision decision)
     /// <summary>Whether the decision is only among the sets that flow-go has.</summary>
     public bool IsInFlowGo { get; init; }
 
-    /// <summary>The verdict (any counts, then the decision) and its evidence (gains, drawbacks and
+    /// <summary>The verdict (any diverged sets, then the decision) and its evidence (gains, drawbacks and
     /// exclusions).</summary>
     /// <param name="drawbacks">What speaks against the leaders; null for nothing.</param>
     public AnswerContent Write(RichText? drawbacks = null)
     {
-        var counts = DivergenceCounts.Of(result, Names);
-        List<RichText?> lines = [];
-        if (RankingLeaders.OpensWithDivergedRuns(result))
-            lines.Add(counts?.Text() ?? DivergenceText.Conclusion(UpgradeEvidence.RatesNamedBySet(result)));
-
-        // Without a divergence, only the calculated risk says how often to expect one.
-        if (counts is null) lines.AddRange(new RankingCounts(result, Names).DescribeCalculatedRisks());
-        if (!IsDecisionImpliedBy(counts))
-            lines.Add(new DecisionLine(result, decision, Names) { IsInFlowGo = IsInFlowGo }.Text());
-        LeaderGains gains = new(result, decision) { CountedProblems = counts?.ReportedProblems ?? [] };
+        var diverged = DivergedSets.Of(result);
+        bool isAboutDivergence = RankingLeaders.OpensWithDivergedRuns(result);
         return new AnswerContent
         {
-            Verdict = lines,
-            Evidence = [.. CollectEvidence(gains), drawbacks, .. ListExcluded(result, decision, Names)],
-            CountedProblems = RankingLeaders.OpensWithDivergedRuns(result) ? [.. gains.CountedProblems, "divergence"]
-                : gains.CountedProblems,
+            Verdict =
+            [
+                !isAboutDivergence ? null
+                    : diverged?.Describe(Names) ?? DivergenceText.Conclusion(UpgradeEvidence.RatesNamedBySet(result)),
+                IsDecisionImpliedBy(diverged) ? null
+                    : new DecisionLine(result, decision, Names) { IsInFlowGo = IsInFlowGo }.Text(),
+            ],
+
+            // Without a divergence, only the calculated risk says how often to expect one.
+            Evidence =
+            [
+                .. diverged is null ? new RankingCounts(result, Names).DescribeCalculatedRisks() : [],
+                .. new LeaderGains(result, decision).Describe(Names), drawbacks,
+            ],
+            Extras = [.. ListExcluded(result, decision, Names)],
+            NamesDivergedSets = diverged is not null,
         };
     }
 
@@ -77,27 +81,16 @@ internal sealed class RankingWriter(ScenarioResult result, Decision decision)
         return $"incorrect seals rule out {loss.Reference}, but {leader} {harm}";
     }
 
-    /// <summary>The values behind the decision. Without limits, a swept parameter has its whole curve.</summary>
-    private IEnumerable<RichText> CollectEvidence(LeaderGains gains)
-    {
-        if (result.Sweep is not { } sweep || new LimitRange(result).Applies) return gains.Lists(Names);
-        // A curve is of the base case, and lacks the sets that are listed beside the sweep.
-        bool showsAllSets = result.Conditions.Count == 1 && sweep.Sets.Count == result.Sets.Count;
-        CurveText curve = new(result) { NamesAxis = Names.MustNameFactor };
-        Names.MustNameFactor = false;
-        return showsAllSets ? curve.Sentences : curve.Sentences.Concat(gains.Lists(Names));
-    }
-
-    /// <summary>Whether the counts make the decision's sentence redundant: the leaders are the sets without
+    /// <summary>Whether the first sentence makes the decision's sentence redundant: the leaders are the sets without
     /// divergence.</summary>
-    private bool IsDecisionImpliedBy(DivergenceCounts? counts)
+    private bool IsDecisionImpliedBy(DivergedSets? diverged)
     {
-        if (counts is null) return false;
+        if (diverged is null) return false;
         string[] leaders = RankingLeaders.Leaders(result, decision);
         bool isSettled = decision.HasFrontrunner || IsTieOfCleanSets();
-        return isSettled && leaders.ToHashSet().SetEquals(counts.Unaffected) && leaders.All(result.MayBeBest);
+        return isSettled && leaders.ToHashSet().SetEquals(diverged.Unaffected) && leaders.All(result.MayBeBest);
 
-        // The counts also say all if the sets without divergence tie, and each of them beats some other set.
+        // It also says all if the sets without divergence tie, and each of them beats some other set.
         bool IsTieOfCleanSets() =>
             decision is { Outcome: DecisionOutcome.Inconclusive or DecisionOutcome.Equivalent, Gains: [] }
             && NoVerdict.FindObstacle(result, decision) is null && leaders.All(BeatsEligibleSet);
@@ -105,8 +98,7 @@ internal sealed class RankingWriter(ScenarioResult result, Decision decision)
         bool BeatsEligibleSet(string set) => decision.SetsAt(SetPlace.Beaten).Any(other => decision.Beats(set, other));
     }
 
-    /// <summary>The Answer's lines on the sets that do not qualify, or not in every run. Bounds has the values.
-    /// </summary>
+    /// <summary>The Answer's lines on the sets that do not qualify, or not in every run.</summary>
     public static IEnumerable<string> ListExcluded(ScenarioResult result, Decision decision, DisplayNames names)
     {
         LimitRange range = new(result);

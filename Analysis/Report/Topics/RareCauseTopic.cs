@@ -35,14 +35,12 @@ internal static class RareCauseTopic
             Verdict = [Answer(result, strategies)],
             Size = $"{NetworkText.Size(first)}, {strategyCount}{Joined(seedCounts, "and")}"
                 + CompressionText.SizeSuffix(first),
-            Assumptions = DescribePrecision(result).Select(text => ("seeds", (RichText?)text)),
-            Details = [.. DescribeDivergenceWithoutCause(result, strategies)],
+            Details = [.. DescribePrecision(result), .. DescribeDivergenceWithoutCause(result, strategies)],
             Evidence = [.. DescribeOtherCauses(result)],
-            KeyTableSource = result.Risks.Count == 0 ? null : KeyTable(result, strategies),
             Tables = [.. Enum.GetValues<Stratum>().Where(stratum => result.Risks.Any(risk => risk.Stratum == stratum))
                 .Select(stratum => Table(result, stratum, strategies))],
             Drawbacks = [.. Drawbacks(first)],
-            Notes = [.. Notes(result), .. first.OtherAssumptions],
+            Notes = [.. Notes(result), .. first.Assumptions],
         };
     }
 
@@ -138,29 +136,6 @@ internal static class RareCauseTopic
         {
             yield return $"No run {without} has a result, so nodes may also diverge anyway.";
         }
-    }
-
-    /// <summary>The runs with the cause, and then the risks of both strata as the Answer gives them.</summary>
-    private static SummaryTable KeyTable(RareCauseResult result, string[] strategies)
-    {
-        SummaryTable table = Table(result, Stratum.WithCause, strategies);
-        return table with
-        {
-            Cells =
-            [
-                .. table.Cells, Row(Stratum.WithCause, risk => SizeOf(result, risk)),
-                Row(Stratum.WithoutCause, risk => Say($"{risk.Events}/{risk.Runs}: {Share(risk)}")),
-            ],
-        };
-
-        RichText[] Row(Stratum stratum, Func<StratumRisk, RichText> cell) =>
-        [
-            "per upgrade" + PlainTable.GroupMark + $"divergence {NameStratum(result, stratum)}",
-            .. strategies.Select(strategy =>
-                result.Find(strategy, stratum, RiskOutcome.Divergence) is { } risk ? cell(risk) : "-"),
-        ];
-
-        static RichText Share(StratumRisk risk) => OrderingRiskText.ValueOf(risk).Compact;
     }
 
     private static SummaryTable Table(RareCauseResult result, Stratum stratum, string[] strategies)

@@ -19,15 +19,13 @@ internal static class RobustnessTopic
         {
             Size = $"{NetworkText.Size(result)}, {Count(result.Sets.Count, "set")} x "
                 + $"{Count(robustness.DistinctCases, "case")} x {Count(result.Seeds, "seed")}",
-            Tables = [.. Tables(robustness)],
-            KeyTableSource = Tables(robustness).FirstOrDefault(),
         };
         if (result.Unchanged.NoSetCanDiffer) return content;
 
         content = content with
         {
             Drawbacks = DrawbackText.Lines(result, result.Drawbacks),
-            Assumptions = SensitivityTopic.ListNotVaried(robustness.NotVaried, robustness.UnfitVariants),
+            Details = SensitivityTopic.ListNotVaried(robustness.NotVaried, robustness.UnfitVariants),
             Notes = ["A case is a condition with one model variant. A set loses a case if another beats it there, or "
                 + "it breaks a limit or halts."],
         };
@@ -35,7 +33,7 @@ internal static class RobustnessTopic
         string[] losers = robustness.Unbeaten.Count == 0 ? [] : [.. robustness.Tested.Except(robustness.Unbeaten)];
         RichText? assumedModelText = result.Decision is not { } decision ? null
             : "With the assumed model: "
-                + Join("\n", new RankingWriter(result, decision).Write().ListClaims().Select(claim => claim.Content));
+                + Join("\n", new RankingWriter(result, decision).Write().Verdict.OfType<RichText>());
         bool isNothingCompared = result.Unchanged.NoSetDiffers && robustness.Unbeaten.Count > 0;
         return content + new AnswerContent
         {
@@ -43,7 +41,7 @@ internal static class RobustnessTopic
                 : UnchangedText.SayNothingTested(result)
                     ?? Answer(markedResult)],
             Recommended = robustness.Robust,
-            Assumptions = [DecisionText.DefaultMetric(result)],
+            Notes = [DecisionText.DefaultMetric(result)],
             Evidence =
             [
                 result.Drawbacks is [] ? null : new DrawbackSummary(result).Text(),
@@ -102,29 +100,6 @@ internal static class RobustnessTopic
 
         string unbeaten = $"{(sets.Count == 1 ? "is" : "are")} unbeaten in all {cases}.";
         return $"No winner: {names} {unbeaten}";
-    }
-
-    /// <summary>
-    /// A table per primary metric: each set in the base case, and under its worst condition and variant.
-    /// </summary>
-    public static IEnumerable<SummaryTable> Tables(RobustnessResult robustness)
-    {
-        RobustnessCase baseCase = robustness.Cases[0];
-        foreach (var metric in robustness.WorstCases.GroupBy(worst => worst.Metric))
-        {
-            MetricFormatter format = new(metric.Key, metric.Select(worst => worst.Estimate?.Value));
-            string statistic = format.IsWindowMetric ? "means" : "medians unless marked";
-            IEnumerable<RichText[]> rows = metric.Select(worst => (RichText[])
-            [
-                worst.Set, Invariant($"{robustness.CountCasesLostBy(worst.Set)}/{robustness.DistinctCases}"),
-                format.Cell(EstimateIn(baseCase, worst.Metric, worst.Set)),
-                worst.HaltedRuns > 0 ? Invariant($"halts in {worst.HaltedRuns}/{worst.Runs}")
-                    : format.Cell(worst.Estimate),
-                MetricFormatter.Heading(worst.Case),
-            ]);
-            yield return new SummaryTable($"{MetricFormatter.Capitalized(format.Label)}: {statistic}",
-                ["", "cases lost", "as assumed", "worst case", "where"], [.. rows], []);
-        }
     }
 
     /// <summary>A table with a row per condition and model variant, and a column per metric and set.</summary>

@@ -21,50 +21,24 @@ internal static class RuleRolloutText
         RuleRollout[] nodeByNode = [.. rollouts.Where(rollout => rollout.IsNodeByNode)];
         AnswerContent content = new()
         {
-            Assumptions = [("messages", nodeByNode.Any(rollout => rollout.AddsMessage) ? UnknownMessageCaveat : null)],
+            Notes = [nodeByNode.Any(rollout => rollout.AddsMessage) ? UnknownMessageCaveat : null],
         };
         bool hasSeveralOfOneKind = nodeByNode.Length > 1 || rollouts.Count > nodeByNode.Length + 1;
         if (!result.Subject.IsUpgrade() || hasSeveralOfOneKind)
-            return content with { Reasons = [.. rollouts.Select(DescribeRollout)], Values = Disputes(rollouts) };
+            return content with { Reasons = [.. rollouts.Select(DescribeRollout)] };
         RuleRollout first = nodeByNode.FirstOrDefault(rollouts[0]);
-        content = content with
+        return content with
         {
             Verdict = [Verdict(result, first)],
             Recommended = [first.Set],
             Evidence = [.. rollouts.Where(rollout => rollout != first).Select(DescribeRollout)],
         };
-        if (!IsOnlyQuestion(result)) return content with { Values = Disputes(rollouts) };
-        SummaryTable table = Table(rollouts);
-        return content with { Tables = [table], KeyTableSource = table };
 
         // Unless the verdict names a halt already, the set's worst symptom goes before its full stop.
         string DescribeRollout(RuleRollout rollout) => rollout.RunsWithHalt > 0
             ? $"{rollout.Set}: {Verdict(result, rollout)}"
             : $"{rollout.Set}: {Verdict(result, rollout)[..^1]}{SymptomText.Caveat(result, rollout.Set)}.";
     }
-
-    /// <summary>Whether the rule rollout is the only question, so that its outcomes are the key table.</summary>
-    private static bool IsOnlyQuestion(ScenarioResult result) =>
-        result is { Conditions.Count: 1, Limits.Count: 0, Subject: AnswerSubject.Rules }
-        && result.RuleRollouts!.Count == result.Sets.Count;
-
-    /// <summary>Counts the runs in which nodes disagreed on a view's leader.</summary>
-    private static RichText[] Disputes(IEnumerable<RuleRollout> rollouts) =>
-        [.. rollouts.Where(rollout => rollout.RunsWithDispute > 0)
-            .Select(rollout => RichText.Say(
-                $"Runs of {rollout.Set} with a disputed leader: {rollout.RunsWithDispute} of {rollout.Runs}."))];
-
-    private static SummaryTable Table(IReadOnlyList<RuleRollout> rollouts) => new(
-        "Runs with each outcome", ["", "leader disputed", "node diverged", "stall over 10 s", "halted"],
-        [
-            .. rollouts.Select(rollout => (string[])
-            [
-                rollout.Set + ArmLabels.NotInFlowGo,
-                .. ((int[])[rollout.RunsWithDispute, rollout.RunsWithDivergence,
-                    rollout.RunsWithStall, rollout.RunsWithHalt])
-                    .Select(runs => Invariant($"{runs}/{rollout.Runs}")),
-            ]),
-        ], []);
 
     private static string Verdict(ScenarioResult result, RuleRollout rollout) => rollout switch
     {

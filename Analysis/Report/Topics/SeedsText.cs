@@ -1,4 +1,3 @@
-using FlowSim.Analysis.Comparison;
 using FlowSim.Analysis.Result;
 
 namespace FlowSim.Analysis.Report;
@@ -12,11 +11,7 @@ internal static class SeedsText
         // Maps, orderings and strata count the runs of each cell themselves.
         if (result is { Estimates.Count: 0, AsksVerdict: true, Sensitivity: null, Robustness: null }) return null;
         if (result.Unchanged.NoSetCanDiffer || result.Seeds == 0) return null;
-        Contrast? gain = FindGain(result);
-        (string label, RichText text) = ContrastText.DescribeSeedEvidence(gain, result.Seeds);
-        return ContrastText.IsLimitedBySeeds(gain) || MayReportAbsence(result)
-            ? new AnswerContent { Assumptions = [(label, text)] }
-            : new AnswerContent { Notes = [$"{label}: {text}"] };
+        return new AnswerContent { Notes = [ContrastText.DescribeSeedEvidence(FindGain(result), result.Seeds)] };
     }
 
     /// <summary>The gain on which the verdict rests; null for none.</summary>
@@ -27,10 +22,4 @@ internal static class SeedsText
             RankingLeaders.FindLargestGain(result, decision) ?? decision.Gains.FirstOrDefault(),
         _ => null,
     };
-
-    /// <summary>Whether the Answer may say that something, such as a halt, happened in no run.</summary>
-    private static bool MayReportAbsence(ScenarioResult result) => !result.AsksVerdict
-        || result.RuleRollouts is not null
-        || (result.Subject.IsUpgrade()
-            && result.Divergence!.Arms.Any(arm => arm.RunsWithDivergence.Events == 0 || arm.HaltCount == 0));
 }

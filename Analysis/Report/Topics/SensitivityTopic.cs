@@ -1,7 +1,6 @@
 using FlowSim.Analysis.Comparison;
 using FlowSim.Analysis.Result;
 using FlowSim.Analysis.Statistics;
-using static System.FormattableString;
 using static FlowSim.Analysis.Report.RichText;
 using static FlowSim.Analysis.Report.SensitivityText;
 using static FlowSim.Analysis.Report.Strings;
@@ -24,14 +23,12 @@ internal static class SensitivityTopic
         {
             Size = $"{NetworkText.Size(result)}, {Count(result.Sets.Count, "set")} x "
                 + $"{Count(testedVariants + 1, "model variant")} x {Count(result.Seeds, "seed")}",
-            Tables = [.. answers.Select(Table)],
-            KeyTableSource = Table(answers[0]),
         };
         if (result.Unchanged.NoSetCanDiffer) return content;
 
         content = content with
         {
-            Assumptions = ListNotVaried(sensitivity.NotVaried, sensitivity.UnfitVariants),
+            Details = ListNotVaried(sensitivity.NotVaried, sensitivity.UnfitVariants),
             Notes =
             [
                 (result.IsArmStudy ? "Shift: the mean of the per-seed changes from the assumed model."
@@ -72,18 +69,17 @@ internal static class SensitivityTopic
         .ThenByDescending(
             answer => answer.Assumed.Verdict is VerdictKind.Better or VerdictKind.Worse or VerdictKind.Differs)];
 
-    public static IEnumerable<(string, RichText?)> ListNotVaried(IEnumerable<string> all, IEnumerable<string> unfit) =>
+    public static IEnumerable<RichText> ListNotVaried(IEnumerable<string> all, IEnumerable<string> unfit) =>
         from names in all.GroupBy(name => unfit.Contains(name))
         let why = names.Key ? "they do not fit this network" : "the scenario sets or does not use them"
-        select ("variants", (RichText?)$"Not varied, because {why}: {string.Join(", ", names)}.");
+        select (RichText)$"Not varied, because {why}: {string.Join(", ", names)}.";
 
     /// <summary>How the model's assumptions affect one metric of one set.</summary>
     public static RichText Answer(SensitivityAnswer answer)
     {
         string metric = LabelOf(answer);
         if (answer.Assumed.Estimate is null) return $"No run measured {metric}; name another metric under 'decides'.";
-        string influence = answer.MostInfluential is { } mostInfluential ? $"is most sensitive to {mostInfluential}"
-            : "is not shown to shift beyond the margin with any tested assumption";
+        string influence = DescribeInfluence(answer);
         if (answer.Reference is null) return $"{MetricFormatter.Capitalized(metric)} {influence}.";
 
         bool isTypical = answer.Assumed is { Verdict: VerdictKind.Better or VerdictKind.Worse }
@@ -110,32 +106,17 @@ internal static class SensitivityTopic
         return $"{claim}; no model variant is shown to reverse that{influenceSentence}";
     }
 
-    /// <summary>A row per model variant, the most influential assumption first.</summary>
-    public static SummaryTable Table(SensitivityAnswer answer)
+    /// <summary>What shifts a result most. A variant whose shift is unknown, as after a halt, may shift it
+    /// more.</summary>
+    private static string DescribeInfluence(SensitivityAnswer answer)
     {
-        MetricFormatter format = FormatterOf(answer);
-        VariantEffect[] rows = [answer.Assumed, .. answer.Variants];
-        bool isDifference = answer.Reference is not null;
-        string level =
-            rows.Max(effect => effect.Shift?.Level) is { } confidence ? Invariant($" ({100 * confidence:0}% CI)") : "";
-        string difference = isDifference ? $", {answer.Set} minus {answer.Reference}" : "";
-        bool areMeans = answer.Assumed.Estimate?.Statistic is Statistic.Mean or Statistic.Share;
-        string title = $"{MetricFormatter.Capitalized(format.Label)}{difference}: {(areMeans ? "means" : "medians")}";
-        string[] header = isDifference
-            ? ["", "difference", $"paired shift{level}", "verdict"]
-            : ["", "value", $"paired shift{level}"];
-        return new SummaryTable(title, header, [.. rows.Select(CellsOf)], [])
-        { Tones = [.. rows.Select(effect => effect.Reverses ? Tone.Bad : Tone.Plain)] };
-
-        RichText[] CellsOf(VariantEffect effect)
-        {
-            // Only the assumed model's value has its interval.
-            RichText value = effect == answer.Assumed && effect.Estimate is { } assumed
-                ? format.Format(assumed, isDifference).Wide
-                : format.Cell(effect.Estimate, isDifference);
-            RichText shift = effect.Shift is null ? "" : format.Paired(effect.Shift);
-            return isDifference ? [effect.Name, value, shift, Verdict(effect)] : [effect.Name, value, shift];
-        }
+        VariantEffect[] unknown = [.. answer.Variants.Where(effect =>
+            !effect.IsUntested && effect.Shift is null or { Censoring: CensoringKind.InPart } or { IsEndless: true })];
+        string known = answer.MostInfluential is { } mostInfluential ? $"is most sensitive to {mostInfluential}"
+            : "is not shown to shift beyond the margin with any tested assumption";
+        if (unknown is []) return known;
+        string unjudged = $"could not be judged with {JoinFirstFew(unknown, effect => effect.Name).Text}";
+        return unknown.Length == answer.Variants.Count ? unjudged : $"{unjudged}; apart from that, it {known}";
     }
 
     /// <summary>The value as assumed, and its range; null if it was not measured.</summary>

@@ -29,6 +29,9 @@ internal static class SingleSetText
         bool reportsEachMetric = result is { Downtime: null, HaltRisk: null, Runs: > 1 };
         RichText?[] values =
             reportsEachMetric ? [.. result.RankingMetricsAsWritten.Where(IsUnreported).Select(DescribeMetric)] : [];
+
+        // Without an estimate of the halt risk, its runs are counted.
+        if (result is { HaltRisk.Estimated: [], Downtime: null }) values = [counts.Describe(CountedRate.Halts)];
         bool showsNodes = result is { Subject: AnswerSubject.Risk, HaltRisk: null }
             && ReportedMetrics.OfUpgrade(result).Any(ReportedMetrics.IsAboutNodes);
         RichText divergence = !showsNodes && counts.HasDivergence ? FrequencyText.Describe(rates)
@@ -40,6 +43,8 @@ internal static class SingleSetText
         {
             Verdict = !RankingLeaders.OpensWithDivergedRuns(result) ? [.. values, downtime, divergence]
                 : [downtime, divergence, .. values, .. risks],
+            Reasons = [.. CommonestCause.FindBySet(rates)
+                .Select(cause =>  $"Nodes diverged{CauseOfDivergence.Because(cause)[1..]}.")],
             CountedProblems = ["divergence", .. reportsEachMetric ? counts.CountedProblems : []],
         };
 

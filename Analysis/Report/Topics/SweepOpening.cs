@@ -7,19 +7,12 @@ namespace FlowSim.Analysis.Report;
 internal static class SweepOpening
 {
     /// <summary>Null unless the sweep has limits.</summary>
-    public static AnswerContent? Describe(ScenarioResult result)
-    {
-        LimitRange range = new(result);
-        if (!range.Applies) return null;
-        IEnumerable<RichText> costs = ListThresholdDrawbacks(result, isOfLeaders: false);
-        return new AnswerContent { Verdict = [RichText.Join("\n", costs.Prepend(range.Text()))] };
-    }
+    public static AnswerContent? Describe(ScenarioResult result) =>
+        new LimitRange(result) is { Applies: true } range ? new() { Verdict = [range.Text()] } : null;
 
-    /// <summary>The drawbacks of a threshold that is also a leading set. They follow the verdict and its
-    /// gains.</summary>
-    public static AnswerContent? DescribeLeadingThresholds(ScenarioResult result) =>
-        new LimitRange(result).Applies
-            ? new AnswerContent { Evidence = [.. ListThresholdDrawbacks(result, isOfLeaders: true)] } : null;
+    /// <summary>The drawbacks of the thresholds, as a reader takes those values for permitted.</summary>
+    public static AnswerContent? DescribeCosts(ScenarioResult result) =>
+        new LimitRange(result).Applies ? new() { Evidence = [new DrawbackSummary(result).AtThresholds()] } : null;
 
     /// <summary>Warns that the leading value of a swept parameter is the lowest or the highest tried; otherwise
     /// null.</summary>
@@ -33,13 +26,6 @@ internal static class SweepOpening
         (string set, string side) = isLowest ? (sweep.Sets[0], "lower") : (sweep.Sets[^1], "higher");
         string value = new DisplayNames(result, marksNotInFlowGo: false).Set(set);
         return $"The leading value, {value}, is at the end of the range: no {side} one was tried.";
-    }
-
-    private static IEnumerable<RichText> ListThresholdDrawbacks(ScenarioResult result, bool isOfLeaders)
-    {
-        string[] leaders = result is { HasDefaultMetric: false, Decision: { } decision } ? Leaders(decision) : [];
-        return (result.Sweep?.Thresholds ?? []).Where(set => leaders.Contains(set) == isOfLeaders)
-            .Select(new DrawbackSummary(result).AtThreshold).OfType<RichText>();
     }
 
     private static string[] Leaders(Decision decision) => decision.Outcome switch

@@ -3,13 +3,13 @@ using FlowSim.Analysis.Result;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>The assumptions on what the counts of symptoms leave out: planned pauses, and stalls that time compression
+/// <summary>The notes on what the counts of symptoms leave out: planned pauses, and stalls that time compression
 /// shortens or hides.</summary>
 internal static class SymptomTopic
 {
     public static AnswerContent Describe(ScenarioResult result) => new()
     {
-        Assumptions = [("pause", NoteOnPlannedPauses(result)), ("time", DescribeUnderstatedStalls(result))],
+        Details = [NoteOnPlannedPauses(result), DescribeUnderstatedStalls(result)],
     };
 
     /// <summary>Says how to measure the stalls that compression may shorten or hide, on the run that needs it most.

@@ -16,17 +16,12 @@ internal sealed class TuneText(ScenarioResult result, TuneResult tune)
 {
     public AnswerContent Describe()
     {
-        AnswerContent content = new()
-        {
-            Tables = [.. ParameterTables(), .. result.Estimates.Count > 0 ? [ResultBlocks.Details(result)]
-                : (SummaryTable[])[]],
-        };
+        AnswerContent content = new() { Tables = [.. ParameterTables()] };
         if (result.Unchanged.NoSetCanDiffer) return content;
 
         content = content with
         {
-            Assumptions = [.. AdvisedSets.SelectMany(Weaknesses).Select(text => ("robustness", (RichText?)text)),
-                .. WarnOfRangeEnds().Select(text => ("search", (RichText?)text))],
+            Extras = [.. AdvisedSets.SelectMany(Weaknesses), .. WarnOfRangeEnds()],
             Drawbacks =
                 [.. DrawbackText.Lines(result, result.Drawbacks), .. tune.Chosen.SelectMany(Weaknesses)],
             Notes =
@@ -43,7 +38,7 @@ internal sealed class TuneText(ScenarioResult result, TuneResult tune)
             Verdict = [Answer()],
             Recommended = [.. new[] { advised, InterimSet }.OfType<string>()],
             Evidence = [.. ListEvidence(), result.Drawbacks is [] ? null : new DrawbackSummary(result).Text()],
-            Assumptions = [DecisionText.DefaultMetric(result)],
+            Notes = [DecisionText.DefaultMetric(result)],
             Details =
             [
                 .. DescribeChoice(tune.Overall), .. HasSeparateFlagsAdvice && tune.FlagsOnly is { } flags

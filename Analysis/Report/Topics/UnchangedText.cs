@@ -15,8 +15,8 @@ internal static class UnchangedText
         return new AnswerContent
         {
             Verdict = [Answer(result)],
-            Assumptions = unreportedInputs is [] ? []
-                : [("variants", $"Not tested, as no run changed: {Joined(unreportedInputs, "and")}.")],
+            Details = unreportedInputs is [] ? []
+                : [$"Not tested, as no run changed: {Joined(unreportedInputs, "and")}."],
         };
     }
 

@@ -27,7 +27,8 @@ internal sealed class UpgradeEvidence(ScenarioResult result, DivergenceResult ra
     {
         AnswerContent common = new()
         {
-            Assumptions = ListUnobservedRisks(rates).Select(gap => ("period", (RichText?)gap)),
+            // These qualify rates, which only a verdict gives.
+            Reasons = result.JudgesMetrics ? [.. ListUnobservedRisks(rates)] : [],
             Drawbacks = [.. Drawbacks(rates)],
             Values = RecoveryText.Values(result),
         };
@@ -35,8 +36,6 @@ internal sealed class UpgradeEvidence(ScenarioResult result, DivergenceResult ra
             return common with { Tables = [DivergenceTable.Build(rates)], Notes = [.. ListCaveats(rates)] };
 
         bool isCompared = result.Decision is not null || result.Curve is not null;
-        SweepTable? sweep =
-            isCompared && result.IsArmStudy && SweepTrend.IsReportedAsTrend(result) ? new(result) : null;
 
         // A study shows the rates by kind of start only under one condition, and only if any comparison is of
         // strategies.
@@ -46,42 +45,29 @@ internal sealed class UpgradeEvidence(ScenarioResult result, DivergenceResult ra
         return common + new AnswerContent
         {
             Size = isCompared ? Size(rates, setCount) : Size(rates),
-            Assumptions =
-            [
-                ("divergence", !AnswerSubjects.HasNoRisk(result) ? null
-                    : $"Divergence is zero {DivergenceRows.ByConstruction}, whatever the number of seeds."),
-                ("rejoins", isCompared ? RejoinText.Describe(RatesNamedBySet(result)) : null),
-                .. downtime.BreakEvens().Select(text => ("chances", (RichText?)text)),
-            ],
+            Details = [isCompared ? RejoinText.Describe(RatesNamedBySet(result)) : null, .. downtime.BreakEvens()],
             Evidence = [.. downtime.LeftOut()],
-            KeyTableSource = sweep?.BuildKeyTable(),
-            Tables = [.. sweep?.BuildAll() ?? ListTables(showsKinds)],
-            Notes = [.. isCompared ? Notes(sweep) : downtime.Notes(), .. ListCaveats(rates, showsKinds)],
+            Tables = showsKinds ? [DivergenceTable.Build(rates)] : ListRecoveries(),
+            Notes = [.. isCompared ? Notes() : downtime.Notes(), .. ListCaveats(rates, showsKinds)],
         };
     }
 
-    /// <param name="showsKinds">Whether to give the rates by kind of start. That table has the recoveries too.</param>
-    private IEnumerable<SummaryTable> ListTables(bool showsKinds)
+    /// <summary>The outages and repairs, with a row for each arm; no table without a recovery runbook.</summary>
+    private SummaryTable[] ListRecoveries()
     {
-        IEnumerable<SummaryTable> tables =
-            showsKinds ? [DivergenceTable.Build(rates)] : DowntimeTable.Recoveries(rates);
-        return result.Downtime is null ? tables : tables.Prepend(DowntimeTable.Build(result));
+        if (RecoveryText.ListColumns(rates.Arms).ToArray() is not [_, ..] columns) return [];
+        IEnumerable<RichText[]> rows = rates.Arms.Where(arm => arm.Recovery is not null).Select(arm =>
+            columns.Select(column => column.Cell(arm.Recovery!)).Prepend(arm.Name).ToArray());
+        string[] header = ["", .. columns.Select(column => column.Heading)];
+        return [new SummaryTable("Outages and recoveries", header, [.. rows], RecoveryText.Legend(rates.Arms))];
     }
 
-    private IEnumerable<RichText> Notes(SweepTable? sweep)
+    private IEnumerable<RichText> Notes()
     {
-        if (sweep is null)
-        {
-            yield return "Execution pause: the longest stall of execution that ended. A node that gets the new image "
-                + "too early does not pause. Operator actions: image swaps, restarts, restores and repairs.";
-        }
-        else if (sweep is { HasLowerBounds: true })
-        {
-            yield return DivergenceTable.CensoredNote
-                + (CompressionText.ExplainLowerBound(result, ReportedMetrics.MainMetric(result)) is { } why
-                    ? $" Also, {why}." : "");
-        }
-
+        yield return "Execution pause: the longest stall of execution that ended. A node that gets the new image too "
+            + "early does not pause. Operator actions: image swaps, restarts, restores and repairs.";
+        if (result.RankingMetrics is [var main, ..] && CompressionText.ExplainLowerBound(result, main) is { } why)
+            yield return $"Values with ≥ are lower bounds. One reason is that {why}.";
         if (result.RankingMetrics.Concat(result.Limits.Select(limit => limit.Metric)).Any(IsPause)
             && result.Estimates.Any(metricEstimate => IsPause(metricEstimate.Metric)
                 && metricEstimate.Estimate?.Value == 0))

@@ -20,6 +20,17 @@ internal static partial class AnswerLines
     /// <summary>Splits a text into lines, at its line breaks and after each sentence.</summary>
     public static string[] Split(string claim) => LineEnd().Split(claim);
 
+    /// <summary>Like <see cref="Split"/>, but the lines keep their values.</summary>
+    public static IEnumerable<RichText> SplitWithValues(RichText claim)
+    {
+        int start = 0;
+        foreach (string line in Split(claim.Text))
+        {
+            yield return claim.Slice(start, start + line.Length);
+            start += line.Length + 1;
+        }
+    }
+
     /// <summary>A claim as running text, for places that have no room for lists.</summary>
     public static string InOneLine(string claim)
     {

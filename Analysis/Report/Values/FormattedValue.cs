@@ -53,7 +53,7 @@ internal sealed record FormattedValue(double Value, Notation Notation, Censoring
     public double? High { get; private init; }
 
     /// <summary>The confidence level, such as 0.9.</summary>
-    private double? Level { get; init; }
+    public double? Level { get; private init; }
 
     /// <summary>The value without its unit or bound.</summary>
     public RichText Number => new(this, ValuePart.Value);

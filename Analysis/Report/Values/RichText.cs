@@ -58,6 +58,22 @@ internal sealed class RichText : IEquatable<RichText>
             : [new RichText(pieces[..markIndex]).Text, .. new RichText(pieces[(markIndex + 1)..]).SplitAt(mark)];
     }
 
+    /// <summary>The part of the text between two positions, neither of which is inside a number.</summary>
+    public RichText Slice(int start, int end)
+    {
+        List<Piece> slice = [];
+        int position = 0;
+        foreach (Piece piece in pieces)
+        {
+            int length = (piece.Value?.Print(piece.Part) ?? piece.Words).Length;
+            (int from, int to) = (Math.Max(start - position, 0), Math.Min(end - position, length));
+            if (from < to) slice.Add(piece.Value is null ? new Piece(piece.Words[from..to]) : piece);
+            position += length;
+        }
+
+        return new RichText(slice);
+    }
+
     public bool ContainsMark(RichText mark) => SplitAt(mark) is not [_];
 
     public void AppendLiteral(string words) => pieces.Add(new Piece(words));

@@ -10,9 +10,8 @@ internal static class ComposedAnswerWriter
     public static void WriteTerminal(TextWriter text, ComposedAnswer composed, int? columns)
     {
         AnswerWriter writer = new(text, columns);
-        AnswerParts answer = composed.Parts;
-        writer.Write(answer);
-        writer.Write(composed.DetailParts.WithoutSetsOf(answer));
+        writer.Write(composed.Parts);
+        writer.Write(composed.DetailParts);
     }
 
     /// <summary>The answer and its details as Markdown, ending with an empty line.</summary>

@@ -8,24 +8,24 @@ internal static class MarkdownAnswer
     public static string Format(ComposedAnswer composed)
     {
         AnswerParts answer = composed.Parts;
-        AnswerDetails details = composed.DetailParts.WithoutSetsOf(answer);
+        AnswerDetails details = composed.DetailParts;
         return FormatAnswer(answer, WinnerFlags.List(composed)) + JoinBlocks(
         [
-            .. FormatLabelledLines("Next", answer.Next),
-            .. FormatSection("Details", [.. details.Sentences.Select(Escape), .. details.Blocks.SelectMany(FormatBlock),
-                .. details.Tables.Select(FormatTable), FormatBullets(details.Findings.Concat(details.Notes))]),
+            .. answer.Next.Select(line => Escape(line.InOneText)),
+            .. FormatSection("Details", [.. details.Sentences.Select(Escape), FormatTimeline(details.Timeline),
+                .. FormatTable(details.Table), .. details.Tables.Select(FormatTable),
+                FormatBullets(details.Findings.Concat(details.Notes))]),
         ]);
     }
 
-    /// <summary>The answer without the next commands and the details, for pasting into a proposal.</summary>
+    /// <summary>The answer without the next command and the details, for pasting into a proposal.</summary>
     public static string FormatAnswer(AnswerParts answer, IEnumerable<WinnerFlags> winners) => JoinBlocks(
     [
         Escape(answer.Question), .. answer.Errors.Select(Escape),
         .. FormatSection("Answer", string.Concat(answer.Answer.Select(FormatAnswerLine))),
-        .. FormatLabelledLines("Sets", answer.Sets), .. FormatKeyTable("Results", answer.Results),
-        .. FormatKeyTable(OutcomeTable.Name, answer.Problems),
-        .. FormatLabelledLines("Bounds", answer.Bounds), .. winners.SelectMany(FormatFlags),
-        .. FormatLabelledLines("Assumptions", answer.Assumptions),
+        FormatTimeline(answer.Timeline), .. FormatTable(answer.Table), .. answer.Warnings.Select(Escape),
+        Escape(answer.Absent), .. winners.SelectMany(FormatFlags),
+        .. answer.Assumptions.Select(line => Escape(line.InOneText)),
     ]);
 
     private static string JoinBlocks(string[] blocks) =>
@@ -35,10 +35,7 @@ internal static class MarkdownAnswer
     {
         // The fence must be longer than any run of backticks inside it.
         string fence = new('`', 3 + winner.Lines.Count('`'));
-        string release = winner.NeedsRelease
-            ? "This set needs a flow-go release. Its results may not hold for its flags alone."
-            : "These changes need no flow-go release.";
-        return [$"## Flags of {Escape(winner.Set)}", release, $"{fence}\n{winner.Lines}{fence}"];
+        return [$"## Flags of {Escape(winner.Set)}", winner.Release, $"{fence}\n{winner.Lines}{fence}"];
     }
 
     private static string FormatAnswerLine(string line, int index)
@@ -47,37 +44,20 @@ internal static class MarkdownAnswer
         return AnswerLines.IsItem(line) ? $"\n- {Escape(line.TrimStart())}" : $"\n\n{Escape(line)}";
     }
 
-    private static string[] FormatBlock(ResultBlock block)
-    {
-        int[] filled = ResultBlock.FilledColumns([block]);
-        string[][] rows = [.. block.Rows.Select(row => Row(row.Label, row.Cells))];
-        return [FormatTable(new SummaryTable("", Row(block.Caption, block.Headings), rows, [])),
-            FormatBullets(block.Notes)];
-
-        string[] Row(string label, string[] cells) => [label, .. filled.Select(at => cells[at])];
-    }
-
     private static string[] FormatSection(string name, params string[] blocks) =>
         blocks.All(block => block is "") ? [] : [$"## {name}", .. blocks];
 
-    private static string[] FormatLabelledLines(string name, IEnumerable<LabelledLine> rows) =>
-        FormatSection(name, FormatBullets(rows.Select(row => row.InOneText)));
+    private static string FormatTimeline(IEnumerable<LabelledLine> events) =>
+        FormatBullets(events.Select(entry => entry.Label is "" ? entry.Text : entry.InOneText));
 
-    private static string[] FormatKeyTable(string name, KeyTable? table)
+    private static string[] FormatTable(Table? table)
     {
         if (table is null) return [];
-        string[][] rows = [.. table.Rows.Select((row, i) =>
-            (string[])[NameRow(row), .. table.Columns.Select(column => column.Cells[i].Text)])];
-        string[] header =
-            [table.Corner, .. table.Columns.Select(column => PrefixWithGroup(column.Group, column.Heading))];
-        string cells = rows is [] ? "" : FormatTable(new SummaryTable("", header, rows, []));
-        return [$"## {Escape(table.Heading(name))}", .. table.Blocks.SelectMany(FormatBlock), cells,
-            FormatBullets(table.Sentences.Concat(table.Notes))];
-
-        static string NameRow(KeyRow row) => row.IsSubRow ? $"… {row.Label}" : PrefixWithGroup(row.Group, row.Label);
+        var layout = TableLayout.Of(table);
+        string[][] rows = [.. layout.Lines.Select(line =>
+            (string[])[line.IsNote ? $"… {line.Label}" : line.Label, .. line.Cells.Select(cell => cell.Text)])];
+        return [Escape(layout.Caption), FormatTable(new SummaryTable("", layout.FlatHeadings(), rows, []))];
     }
-
-    private static string PrefixWithGroup(string group, string label) => group is "" ? label : $"{group}: {label}";
 
     private static string FormatTable(SummaryTable table)
     {
@@ -89,5 +69,5 @@ internal static class MarkdownAnswer
     private static string FormatBullets(IEnumerable<string> items) =>
         string.Join('\n', items.Select(item => $"- {Escape(item)}"));
 
-    private static string Escape(string text) => Quote.Markdown(text);
+    public static string Escape(string text) => Quote.Markdown(text);
 }

@@ -40,7 +40,7 @@ internal sealed class BoundEvaluation(ScenarioRuns scenarioRuns)
                 int runs = checks[i].Sum(set => set.Runs.Count), misses = checks[i].Sum(set => set.FailingRuns.Count);
                 return new ExpectationResult(
                     expectation.Metric, expectation.Set, expectation.Min, expectation.Max, runs, misses)
-                { Than = expectation.Than, HasConditions = expectation.HasConditions };
+                { Than = expectation.Than };
             });
         }
     }

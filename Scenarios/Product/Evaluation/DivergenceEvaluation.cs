@@ -40,8 +40,7 @@ internal static class DivergenceEvaluation
             ComparesStrategies = namingParts is [StrategyPart],
             PlannedActivation = scenario.StudyActivation,
             Assumptions = scenario.IsStudy ? scenario.StudyAssumptions
-                : AssumptionsOf([.. distinctArms.Select(armRuns => armRuns.First().Run)], "Assumes"),
-            SummarizedAssumptions = scenario.StudySummary,
+                : AssumptionsOf([.. distinctArms.Select(armRuns => armRuns.First().Run)]),
         };
         result = result.WithImpact(planned, arms);
         return scenario.Compression?.InRealTime(result) ?? result;
@@ -111,8 +110,7 @@ internal static class DivergenceEvaluation
     /// <summary>Describes the assumed fraction of chunks on which images differ, because divergence rates scale with
     /// it.</summary>
     /// <param name="runs">A run of each set.</param>
-    /// <param name="opening">The words before the rules and bugs.</param>
-    public static string[] AssumptionsOf(PlannedRun[] runs, string opening)
+    private static string[] AssumptionsOf(PlannedRun[] runs)
     {
         Image[] images = [.. runs.SelectMany(ImagesWithRealShares)];
         IEnumerable<string> conditions = runs.SelectMany(DescribeBugConditions).Distinct();
@@ -126,7 +124,7 @@ internal static class DivergenceEvaluation
         if (rules is null && bugs is []) return ["No image has other rules or a bug."];
         string rulesText = rules is null ? "unchanged rules" : $"rules that change {rules}";
         string bugsText = string.Join(", and ", bugs.DefaultIfEmpty("no bug"));
-        return [$"{opening} {rulesText}, and {bugsText}." + string.Concat(conditions)];
+        return [$"The software has {rulesText}, and {bugsText}." + string.Concat(conditions)];
 
         static string? FormatShares(IEnumerable<(long PerBillion, Difference Kind)> shares) => shares.Any()
             ? string.Join(" or ", shares.GroupBy(entry => entry.Kind, entry => entry.PerBillion)

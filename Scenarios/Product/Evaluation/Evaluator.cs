@@ -136,8 +136,11 @@ internal static class Evaluator
         BoundEvaluation bounds = new(runs);
         ScenarioResult result = CreateCommonResult(runs, bounds);
         Measurement[] measured = runs.Measured;
-        ScenarioResult? divergenceResult =
-            runs.Divergence is null ? null : result with { PlannedSubject = AnswerSubject.Risk };
+        ScenarioResult? divergenceResult = result.Divergence is not { } rates ? null : result with
+        {
+            PlannedSubject = AnswerSubject.Risk,
+            Divergence = rates with { OmitsRepeatedSets = runs.Scenario.Grid is not null },
+        };
         RunKey? example = result.RareCause is { } risks ? risks.ExampleRun() : FindNotableRun(runs);
         return new ScenarioOutcome(result, measured)
         {
@@ -164,7 +167,9 @@ internal static class Evaluator
             LargeOperators =
                 [.. runsByCondition
                     .SelectMany(variant => LateSelection.FindLargeOperators(variant.Completed.Select(run => run.Run)))],
-            AssumptionRows = ListAssumptions(runs),
+            AssumedValues =
+                AssumedValues.In(runsByCondition.SelectMany(variant => variant.Completed, (_, run) => run.Run)),
+            IsScaledDown = scenario.IsScaledDown,
             Levels = SimulatedLevels.List(scenario),
             NameParts = SweepFactors.NamePartsIn(scenario),
             PlannedSubject = scenario.Subject?.Value,
@@ -256,20 +261,6 @@ internal static class Evaluator
         return runs.Completed
             .Where(run => EventScreen.FirstOutage(run.Run.Spec)?.Nanoseconds < run.Record.EndedAtNanoseconds)
             .DistinctBy(run => run.Run.Spec.Seed).Count();
-    }
-
-    /// <summary>The assumptions, with a row for each condition, and for each challenge that changes a study.</summary>
-    private static IReadOnlyList<AssumptionRow> ListAssumptions(ScenarioRuns runs)
-    {
-        if (runs.Scenario.Inputs is null) return [];
-        IEnumerable<ScenarioRuns> studyChallenges = runs.SelectVariants(runs.Scenario.Challenge)
-            .Where(variant => variant.Scenario.VariantLayers.Above.Any(layer => layer.Study is not null));
-        IEnumerable<ScenarioRuns> variants = runs.SelectVariants(runs.Scenario.Conditions).Concat(studyChallenges);
-        PlannedRun[] scriptedUpgrades = runs.IsStudy ? [] : [.. runs.Completed.Select(run => run.Run)
-            .DistinctBy(run => run.Set.Name).Where(run => run.Spec.Upgrade is not null)];
-        return ScenarioAssumptions.List(runs.Scenario,
-            [.. variants.Select(variant => variant.Scenario).DistinctBy(variant => variant.Name)],
-            scriptedUpgrades is [] ? [] : DivergenceEvaluation.AssumptionsOf(scriptedUpgrades, "The software has"));
     }
 
     /// <summary>Keeps one kind of problem from affecting the exit code. The problem is still reported.</summary>

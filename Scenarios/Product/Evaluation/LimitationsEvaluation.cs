@@ -33,7 +33,6 @@ internal sealed class LimitationsEvaluation(GridStudy grid, string mechanismName
         runs.Scenario.StudyAssumptions)
     {
         MechanismBySet = runs.Scenario.Sets.ToDictionary(set => set.Name, set => set.Cell[0]),
-        AssumptionsInAnswer = runs.Scenario.StudySummary,
     };
 
     /// <summary>What a mechanism assumes beyond flow-go, which is the same in all its orderings.</summary>

@@ -36,8 +36,9 @@ internal sealed class CruiseCharts(ScenarioRuns baseCase, IReadOnlyList<string> 
         OverlaidCondition[] conditions = [.. Conditions.Select(ChartOf).OfType<OverlaidCondition>()];
         return conditions is [] ? null : new Overlay(conditions, subject);
 
-        OverlaidCondition? ChartOf(ScenarioRuns variant) =>
-            OverlaidCondition.Of(MetricFormatter.Heading(variant.Scenario.Condition), RunsWithViews(variant));
+        OverlaidCondition? ChartOf(ScenarioRuns variant) => OverlaidCondition.Of(
+            MetricFormatter.Heading(variant.Scenario.Condition), RunsWithViews(variant),
+            variant.Control is { } control ? RunsWithViews(control).Select(entry => entry.Run) : []);
     }
 
     /// <summary>A variant's runs for some seeds, requested ones first. Per-view data that is not in memory is read

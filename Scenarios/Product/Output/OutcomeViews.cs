@@ -1,4 +1,5 @@
 using FlowSim.Analysis.Report;
+using FlowSim.Analysis.Report.Html;
 using FlowSim.Analysis.Result;
 using FlowSim.Scenarios.Evaluation;
 
@@ -27,6 +28,13 @@ internal static class OutcomeViews
             CruiseMetrics.ShowsSchedule(outcome.Result) && outcome.Source is { HasViews: true } runs
                 ? new CruiseCharts(runs, outcome.Result.Sets)
                 : null;
+
+        /// <summary>The charts of the table, and of the runs over time.</summary>
+        /// <param name="screen">The part of the whole table that fits the screen; null for all of it.</param>
+        /// <param name="subject">A set that must be drawn however many there are; null for none.</param>
+        public StudyCharts ChooseCharts(Table? whole, Table? screen = null, string? subject = null) =>
+            new(outcome.Result, whole ?? new Table("", Columns: [], Rows: []), outcome.Cruise?.CreateOverlay(subject))
+            { Map = outcome.Map, ScreenColumns = screen?.Columns };
 
         /// <summary>The story of the only run, if that is what the scenario asks for; otherwise null.</summary>
         public RunStory? Story => outcome.Source is not null && outcome.Result.IsSingleUpgradeRun

@@ -13,7 +13,7 @@ namespace FlowSim.Scenarios.Output;
 internal sealed class PlayedRuns
 {
     /// <summary>Limits on the size of the packed timelines, in bytes. The first applies to each set's worst run and to
-    /// the runs that the Problems tab links to, and the second to all others.</summary>
+    /// the runs that the table links to, and the second to all others.</summary>
     private const int MaxBytesOfKeyRuns = 2_000_000, MaxBytesOfOtherRuns = 600_000;
 
     /// <summary>The number of seeds that are replayed even if nothing went wrong in them.</summary>
@@ -46,12 +46,12 @@ internal sealed class PlayedRuns
 
     public RecordedRuns Recorded => new(() => First, key => runsByKey.ContainsKey(key) ? Load(key) : null);
 
-    /// <summary>The Replay tab's runs: the first one, those that the Problems tab links to, each set's worst, and
-    /// others while there is room. Each comes with another set's run of the same seed. Null if none has events.
-    /// </summary>
+    /// <summary>The Replay tab's runs: the first one, those that the table links to, each set's worst, and
+    /// others while there is room. Each comes with the same seed of its baseline, or else of another set. Null if none
+    /// has events.</summary>
     /// <param name="selectors">The labels of the controls that choose a set.</param>
     /// <param name="valuesOf">Gives a set's value for each of those controls.</param>
-    public ReplayChart? CreateReplayChart(RunKey[] problemRuns, IReadOnlyList<string> selectors,
+    public ReplayChart? CreateReplayChart(Table table, RunKey[] linkedRuns, IReadOnlyList<string> selectors,
         Func<string, IReadOnlyList<string>> valuesOf)
     {
         if (runsWorstFirst.Length == 0) return null;
@@ -59,10 +59,12 @@ internal sealed class PlayedRuns
         RunKey[] keys = [.. runsWorstFirst.Select(run => run.Key)];
         RunKey[] worstOfEachSet = [.. keys.DistinctBy(key => key.Set)];
         ulong[] healthySeeds = [.. keys.Select(key => key.Seed).Distinct().Order().Take(HealthySeeds)];
+        Dictionary<string, string> baselines =
+            sets.ToDictionary(set => set, set => FindBaseline(table, set) ?? sets[0]);
         OrderedDictionary<RunKey, PlayedRun> shown = [];
         long totalBytes = 0;
         RunKey first = keys[0];
-        RunKey[] keyRuns = [.. problemRuns, .. worstOfEachSet];
+        RunKey[] keyRuns = [.. linkedRuns, .. worstOfEachSet];
         IEnumerable<RunKey> withSymptoms =
             runsWorstFirst.Where(run => Symptoms.Label(run) is not null).Select(run => run.Key);
         AddWhileRoom(WithOtherSets([first], setCount: 2), long.MaxValue);
@@ -76,10 +78,12 @@ internal sealed class PlayedRuns
         return ReplayChart.Of(eventfulRuns, sets, selectors, valuesOf, baseCase: first.Scenario) with
         {
             IsStored = shown[first].Timeline is not null,
+            Baselines = baselines,
         };
 
         IEnumerable<RunKey> WithOtherSets(IEnumerable<RunKey> runs, int setCount) => runs.SelectMany(key =>
-            sets.Select(set => key with { Set = set }).Prepend(key).Distinct().Take(setCount));
+            sets.Prepend(baselines.GetValueOrDefault(key.Set, sets[0])).Select(set => key with { Set = set })
+                .Prepend(key).Distinct().Take(setCount));
 
         IEnumerable<RunKey> InAllSets(RunKey[] runs) =>
             WithOtherSets(runs.DistinctBy(key => (key.Scenario, key.Seed)), sets.Length);
@@ -94,6 +98,14 @@ internal sealed class PlayedRuns
                 totalBytes += played.Run.PackedTimeline?.Length ?? MaxBytesOfOtherRuns / 20;
             }
         }
+    }
+
+    /// <summary>The baseline in a set's group of columns, as each level of a sweep may have its own.</summary>
+    private static string? FindBaseline(Table table, string set)
+    {
+        string? group = table.Columns.FirstOrDefault(column => column.Set == set)?.Group;
+        return table.Columns.FirstOrDefault(column => column is { IsBaseline: true, IsControl: false, Set: not "" }
+            && column.Group == group)?.Set;
     }
 
     /// <summary>The runs in which something happens or whose story is unknown, and the other runs of their seeds.

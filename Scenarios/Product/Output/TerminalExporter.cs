@@ -26,7 +26,7 @@ internal sealed class TerminalExporter(TextWriter output, int? columns) : IExpor
     public void Export(ScenarioOutcome outcome)
     {
         ComposedAnswer answer = ResultText.Of(outcome.Result, Context with { Story = outcome.Story });
-        Print(outcome.Result, outcome.SelectedMetrics is null ? answer : answer with { Tables = [] });
+        Print(outcome.Result, answer with { OmitsTables = outcome.SelectedMetrics is not null });
         if (outcome.Example is { } example) exampleRunByScenario[outcome.Result.Scenario] = example;
         PrintSelectedMetrics(outcome);
         output.Write(outcome.Remark);

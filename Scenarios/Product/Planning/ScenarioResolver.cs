@@ -142,8 +142,7 @@ internal sealed class ScenarioResolver(SourceFiles files, int format)
         };
         if (written.Expanded is { } study) scenario = AddStudy(scenario, study);
         Validate(scenario, written);
-        return written.Expanded is null ? scenario
-            : ScenarioAssumptions.WithStudyAssumptions(scenario, written.Expanded.Details);
+        return scenario;
     }
 
     private static Expectation[] ResolveExpectations(WrittenScenario written) =>
@@ -175,7 +174,8 @@ internal sealed class ScenarioResolver(SourceFiles files, int format)
     {
         IsStudy = true,
         Caveats = study.Caveats,
-        StudyAssumptionRows = study.Assumptions,
+        StudyAssumptions = study.Details,
+        IsScaledDown = study.IsScaledDown,
         Expansion = study.Scenario,
         StudyActivation = study.Activation,
         ExpectedActivation = study.ExpectedActivation,

@@ -30,20 +30,12 @@ internal sealed class UsualApprovals(WrittenPipeline written, IReadOnlyList<Node
             .. from node in spec.Nodes.Index()
                where node.Item.IsParticipant
                select images.Select(image => (long)pipeline.ForNode(node.Index, image).Sealing.RequiredApprovals)
-                   .Concat(RequiredBy(spec.LiveChanges, node.Index)).ToArray(),
+                   .Concat(ApprovalsFormat.RequiredBy(spec.LiveChanges, node.Index)).ToArray(),
         ];
         int usualCount = InNodes(share, requiredByNode.Length);
         return (share * requiredByNode.Count(required => required.Max() == 0) / usualCount,
             share * requiredByNode.Count(required => required.Contains(0)) / usualCount);
     }
-
-    /// <summary>The approvals that live changes require of a node.</summary>
-    public static IEnumerable<long> RequiredBy(IEnumerable<LiveChange> changes, int node) =>
-        from change in changes
-        where change.Nodes.Contains(node)
-        from value in change.Values
-        where value.Setting is LiveSetting.RequiredApprovals
-        select value.Value;
 
     /// <summary>The entry of <c>node-switches</c> that the share stands for; null if it does not apply.</summary>
     /// <param name="entries">The written entries. The nodes whose approvals they set are not drawn, so that every seed
@@ -67,7 +59,7 @@ internal sealed class UsualApprovals(WrittenPipeline written, IReadOnlyList<Node
     public PipelineSpec Mark(PipelineSpec pipeline, IReadOnlyList<LiveChange> changes)
     {
         if (Count == 0) return pipeline;
-        int count = Committee.Count(node => RequiredBy(changes, node).Contains(0)
+        int count = Committee.Count(node => ApprovalsFormat.RequiredBy(changes, node).Contains(0)
             || pipeline.OfNodes.Any(own => own.Spec.Sealing.RequiredApprovals == 0 && own.Nodes.Contains(node)));
         return count > 0 && count <= Count
             ? pipeline with { UsualShareWithoutApprovals = written.ShareWithoutApprovals }

@@ -7,3 +7,6 @@ internal class KeyCondition(string? onlyIf)
 {
     public string? OnlyIf => onlyIf;
 }
+
+/// <summary>Marks a key whose default can decide an answer, which then names it.</summary>
+internal abstract class KeyAssumption;

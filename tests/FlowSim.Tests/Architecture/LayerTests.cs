@@ -16,8 +16,8 @@ public sealed class LayerTests
         ["Simulator Runtime", "Oracles"],
 
         ["Statistics", "Timeline"], ["Measures"], ["Divergence"], ["Causes"], ["Metrics"], ["Comparison"], ["Result"],
-        ["Values"], ["Phrases"], ["Layout"], ["Labels"], ["Stories", "Subjects"], ["Tables"], ["Blocks"], ["Findings"],
-        ["Outcomes"], ["Topics"], ["Answers"], ["Files", "Writers"], ["Html"], ["Plots"],
+        ["Values"], ["Phrases"], ["Layout"], ["Labels"], ["Stories", "Subjects"], ["Tables"], ["Findings"],
+        ["Outcomes"], ["Topics"], ["Rows"], ["Answers"], ["Files", "Writers"], ["Html"], ["Plots"],
 
         ["Sources"], ["Product"], ["Reading"], ["Format"], ["Planning"], ["Records", "Workers"],
         ["Running Evaluation Output Comparing", "Replaying"],
@@ -32,7 +32,7 @@ public sealed class LayerTests
 
     private static readonly string[] AnswerFolders =
     [
-        "Values", "Phrases", "Layout", "Labels", "Subjects", "Tables", "Blocks", "Findings", "Outcomes", "Topics",
+        "Values", "Phrases", "Layout", "Labels", "Subjects", "Tables", "Findings", "Outcomes", "Topics", "Rows",
         "Answers", "Writers",
     ];
 

@@ -31,7 +31,8 @@ internal static class SourceMap
         .ToLookup(declared => declared.type, declared => declared.path);
 
     /// <summary>The files that declare a top-level type; a partial one has several.</summary>
-    public static IEnumerable<string> FilesOf(Type type) => FilesByType[type.FullName!.Split('`')[0]];
+    public static IEnumerable<string> FilesOf(Type type) =>
+        FilesByType[type.FullName!.Split('`')[0] + (type.IsGenericType ? "<" : "")];
 
     public static bool IsOwn(Type type) => type.Namespace?.StartsWith("FlowSim", StringComparison.Ordinal) == true
         && !Outermost(type).Name.StartsWith('<');
@@ -45,7 +46,7 @@ internal static class SourceMap
     {
         string space = Regex.Match(source, @"^namespace ([\w.]+);", RegexOptions.Multiline).Groups[1].Value;
         return Regex.Matches(source,
-            @"^(?:[a-z]+ )*(?:(?:class|struct|record|interface|enum) ([A-Z]\w*)|delegate .*? (?<1>\w+)(?:<\w+>)?\()",
+            @"^(?:[a-z]+ )*(?:(?:class|struct|record|interface|enum) ([A-Z]\w*<?)|delegate .*? (?<1>\w+<?)(?:\w+>)?\()",
             RegexOptions.Multiline).Select(match => $"{space}.{match.Groups[1].Value}");
     }
 

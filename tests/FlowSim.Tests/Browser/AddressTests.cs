@@ -72,15 +72,11 @@ public sealed class AddressTests
             () => report.ChooseScenario("tiny"),
             () => report.Page.ClickAsync("[role=tab]:nth-child(2)"),
             () => report.ChooseTab("Details"),
-            async () =>
-            {
-                await report.ChooseTab("All metrics");
-                await report.Page.SelectAsync("[aria-label=Metric]", (await report.Texts("#picture option"))[2]);
-            },
+            () => report.ChooseTab("By set"),
             () => report.ChooseScenario("stalls"),
             async () =>
             {
-                await report.Page.ClickAsync("#problems td button");
+                await report.Page.ClickAsync("#table td button");
                 await report.Press("End", "ArrowLeft", "ArrowLeft");
             },
             async () =>
@@ -143,7 +139,7 @@ public sealed class AddressTests
         await using OpenReport report = await OpenReport.Open(browser, Lone);
         await report.ChooseScenario("stalls");
         await report.Page.EvaluateFunctionAsync("""
-            label => [...document.querySelectorAll('#problems tr')].find(row => row.textContent.startsWith(label))
+            label => [...document.querySelectorAll('#table tr')].find(row => row.textContent.startsWith(label))
               .querySelector('button').click()
             """, row);
         Assert.That(await report.Value<double>("byId('time').valueAsNumber"), Is.InRange(from, until));
@@ -155,7 +151,7 @@ public sealed class AddressTests
     {
         await using OpenReport report =
             await OpenReport.Open(browser, Path.Combine(SmallStudies.Of("divergence").Results, "s.html"));
-        await report.Page.EvaluateExpressionAsync("[...document.querySelectorAll('#problems tr')]"
+        await report.Page.EvaluateExpressionAsync("[...document.querySelectorAll('#table tr')]"
             + ".find(row => row.textContent.includes('[crash-loop]')).querySelector('button').click()");
         Assert.That(await report.Text(".lists [aria-pressed=true]"), Does.StartWith("execution-"));
         Assert.That(await report.Text(".chapter[aria-current]"), Does.Contain("offline"));

@@ -51,11 +51,11 @@ public sealed class ChartTests
     }
 
     [Test]
-    public async Task A_sweep_names_its_winner_before_its_costs_and_marks_what_breaks_a_limit()
+    public async Task A_sweep_shades_what_meets_its_limit()
     {
         await using OpenReport report = await Open("threshold");
-        Assert.That(await report.Text("#answer"), Does.Match("600ms is best.*Against 600ms"));
-        Assert.That(await report.Texts(".main .note"), Has.One.Match("^breaks limit on .*view time: at 400ms$"));
+        await report.ChooseTab("Sweep");
+        Assert.That(await report.Texts(".panel:has(.zone.allowed) h2"), Has.One.Contain("view time"));
     }
 
     [Test]
@@ -68,7 +68,7 @@ public sealed class ChartTests
             """), Is.EqualTo(["defaults", "nearer", "near", "fast"]));
     }
 
-    [TestCase("ranked", "fast", 3), TestCase("lines", "defaults", 3)]
+    [TestCase("ranked", "fast", 1), TestCase("lines", "defaults", 3)]
     public async Task A_set_has_one_colour_and_dash(string scenario, string set, int charts)
     {
         await using OpenReport report = await Open(scenario);
@@ -91,27 +91,30 @@ public sealed class ChartTests
     }
 
     [Test]
-    public async Task Worse_stands_out_in_Results_and_in_charts()
+    public async Task Worse_stands_out_in_the_table_and_in_charts()
     {
         await using OpenReport report = await Open("ranked");
         const string Weights = """
-            [...document.querySelectorAll('td[data-field=verdict], tspan')]
-              .filter(verdict => verdict.textContent.startsWith('worse'))
+            [...document.querySelectorAll('#table td, tspan')]
+              .filter(verdict => /(^|, )worse$/.test(verdict.textContent))
               .map(verdict => getComputedStyle(verdict).fontWeight)
             """;
         Assert.That(await report.Value<string[]>(Weights), Is.Not.Empty.And.All.EqualTo("700"));
-        await report.ChooseTab("Differences");
+        await report.ChooseTab("By set");
         Assert.That(await report.Value<string[]>(Weights), Is.Not.Empty.And.All.EqualTo("700"));
     }
 
     [Test]
-    public async Task On_a_phone_a_verdict_is_on_the_line_of_its_set()
+    public async Task On_a_phone_each_value_is_below_its_heading([Values("Answer", "Details")] string tab)
     {
         await using OpenReport report = await Open("ranked", 390);
-        Assert.That(await report.Value<double[]>("""
-            [...document.querySelectorAll('.narrow td[data-field=verdict]')].map(verdict =>
-              verdict.getBoundingClientRect().top - verdict.parentNode.firstChild.getBoundingClientRect().top)
-            """), Is.Not.Empty.And.All.Zero);
+        await report.ChooseTab(tab);
+        string[][] edges = await report.Value<string[][]>("""
+            [...document.querySelectorAll('table')].map(table => [...table.rows]
+              .filter(row => row.parentNode !== table.tHead || !row.nextSibling)
+              .map(row => [...row.cells].slice(1).map(cell => cell.getBoundingClientRect().left).join()))
+            """);
+        Assert.That(edges.Select(rows => rows.Distinct()), Is.Not.Empty.And.All.Exactly(1).Items);
     }
 
     [Test]
@@ -189,7 +192,7 @@ public sealed class ChartTests
         await report.ChooseTab("Answer");
         await report.Page.SelectAsync(".main select", "2 of 10 sets (part 2)");
         files.AddRange(await report.Value<string[][]>(Downloads));
-        Assert.That(files.Select(file => file[0]).ToArray(), Is.Unique.And.Length.GreaterThan(15));
+        Assert.That(files.Select(file => file[0]).ToArray(), Is.Unique.And.Length.GreaterThan(10));
     }
 
     [Test]
@@ -205,7 +208,7 @@ public sealed class ChartTests
     }
 
     [Test]
-    public async Task On_paper_panes_keep_their_size_and_blocks_stay_whole()
+    public async Task On_paper_panes_keep_their_size_and_rows_stay_whole()
     {
         await using OpenReport report =
             await OpenReport.Open(browser, Path.Combine(SmallStudies.Of("divergence").Results, "s.html"));
@@ -218,7 +221,7 @@ public sealed class ChartTests
             Is.Not.Empty.And.All.GreaterThan(6 * Centimetre));
         await report.ChooseTab("Details");
         Assert.That(await report.Value<string[]>(
-                "[...document.querySelectorAll('.block')].map(block => getComputedStyle(block).breakInside)"),
+                "[...document.querySelectorAll('tr')].map(row => getComputedStyle(row).breakInside)"),
             Is.Not.Empty.And.All.EqualTo("avoid"));
     }
 

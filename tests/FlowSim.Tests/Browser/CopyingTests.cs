@@ -43,13 +43,16 @@ public sealed class CopyingTests
         using Tiny tiny = Simulate("1..10", change);
         await using OpenReport report = await Open(tiny);
         string copied = await Copy(report, ".of-answer");
-        Assert.That(File.ReadAllText(Path.Combine(tiny.Derived, "summary.md")), Does.Contain(copied));
+        string[] parts = copied.Split("Scenario tiny of s.yaml, simulated by ");
+        Assert.That(File.ReadAllText(Path.Combine(tiny.Derived, "summary.md")), Does.Contain(parts[0]));
+        Assert.That(parts[1], Does.StartWith(Build.Name));
         Assert.That(copied, Does.StartWith(@"tiny: Which \<b\>timeout").And.Contain("## Answer\n\n**fast")
-            .And.Match(@"\n\| fast +\|").And.Contain("## Assumptions").And.Not.Contain("## Details"));
+            .And.Match(@"\| fast +\|").And.Contain("5 nodes").And.Contain("Assumed: ").And.Not.Contain("## Details"));
         Assert.That(copied, Does.Contain("## Flags of fast").And.Contain("\n--hotstuff-min-timeout=1500ms\n")
             .And.Contain(release));
         Assert.That(copied.Contains("This set needs a flow-go release."), Is.EqualTo(change is not ""));
         Assert.That(await report.Text("#copied"), Is.EqualTo("Copied"));
+        Assert.That(await report.Text(".adoption"), Does.StartWith("To adopt fast").And.Contain(release));
     }
 
     [Test]
@@ -58,21 +61,25 @@ public sealed class CopyingTests
         using Tiny tiny = Simulate("1..2");
         await using OpenReport report = await Open(tiny);
         Assert.That(await Copy(report, ".of-answer"), Does.Contain("## Answer").And.Not.Contain("## Flags"));
+        Assert.That(await report.Texts(".adoption"), Is.Empty);
     }
 
     [Test]
-    public async Task A_block_has_each_value_under_its_heading()
+    public async Task A_table_has_its_headings_baseline_size_and_version([Values("Answer", "Details")] string tab)
     {
         using Tiny tiny = Simulate("1..10");
-        ResultBlock block = ResultText.Of(tiny.LastResult!).Parts.Results!.Blocks[0];
-        int[] filled = ResultBlock.FilledColumns([block]);
+        ComposedAnswer answer = ResultText.Of(tiny.LastResult!);
+        TableLayout layout = TableLayout.Of((tab is "Answer" ? answer.Parts.Table : answer.DetailParts.Table)!);
         await using OpenReport report = await Open(tiny);
-        string[][] sheet = Split(await Copy(report, "#results .block .of-table"));
-        Assert.That(sheet[0], Is.EqualTo([$"Results (10 runs per set, vs mar-1): {block.Caption}"]));
-        Assert.That(sheet[1], Is.EqualTo(filled.Select(at => block.Headings[at]).Prepend("")));
-        Assert.That(sheet[2][0], Is.EqualTo("'mar-1"), "a spreadsheet would read a date");
-        Assert.That(sheet[3].Select(cell => cell.TrimStart('\'')),
-            Is.EqualTo(filled.Select(at => block.Rows[1].Cells[at]).Prepend("fast")));
+        await report.ChooseTab(tab);
+        (string sheet, string markdown) = (await Copy(report, ".for-sheet"), await Copy(report, ".of-table"));
+
+        Assert.That(Split(sheet)[1][1..], Is.EqualTo(["'mar-1", "fast"]), "a spreadsheet would read a date");
+        Assert.That(Split(sheet)[2..(2 + layout.Lines.Count)].Select(row => row.Select(cell => cell.TrimStart('\''))),
+            Is.EqualTo(layout.Lines.Select(line => line.Cells.Select(cell => cell.Text).Prepend(line.Label))));
+        Assert.That(markdown, Does.Contain("| mar-1 | fast |").And.Not.Contain("'"));
+        Assert.That((string[])[sheet, markdown], Has.All.Contain("vs mar-1").And.All.Contain("5 nodes")
+            .And.All.Contain(Build.Name));
     }
 
     [TestCase("halt"), TestCase("sweep"), TestCase("divergence"), TestCase("tune")]
@@ -84,10 +91,10 @@ public sealed class CopyingTests
         {
             await report.ChooseTab(page);
             string[] tables = await report.Texts("table");
-            Assert.That(await report.Texts(".of-table"), Has.Length.EqualTo(tables.Length), page);
+            Assert.That(await report.Texts(".for-sheet"), Has.Length.EqualTo(tables.Length), page);
             foreach ((int index, string shown) in tables.Index())
             {
-                string copied = await Copy(report, ".of-table", index);
+                string copied = await Copy(report, ".for-sheet", index);
                 Assert.That(Split(copied).Select(row => row.Length).Where(length => length > 1).Distinct(),
                     Has.One.Items, copied);
                 Assert.That(copied.Count('≥'), Is.AtLeast(shown.Count('≥')), copied);
@@ -112,12 +119,11 @@ public sealed class CopyingTests
         await report.Page.EvaluateFunctionAsync("""
             cells => {
               const table = { title: '=T', header: ['', '=H'], rows: cells.map(cell => ['1.10', cell]), notes: ['=N'] };
-              byId('picture').replaceChildren(...tableOf(table));
-              addTableButtons(byId('picture'));
+              byId('picture').replaceChildren(tableOf(layoutOf(table), page.scenarios[0]));
             }
             """, (object)cells.Select(cell => cell.Shown).ToArray());
-        Assert.That(await Copy(report, ".of-table"),
-            Is.EqualTo($"'=T\n\t'=H\n{string.Concat(cells.Select(cell => $"'1.10\t{cell.Copied}\n"))}'=N\n"));
+        Assert.That(await Copy(report, ".for-sheet"),
+            Does.StartWith($"'=T\n\t'=H\n{string.Concat(cells.Select(cell => $"'1.10\t{cell.Copied}\n"))}'=N\n"));
     }
 
     [TestCase("{ writeText: () => Promise.reject(new Error('denied')) }"), TestCase("undefined")]

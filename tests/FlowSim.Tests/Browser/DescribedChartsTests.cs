@@ -43,8 +43,8 @@ public sealed class DescribedChartsTests
 
     /// <summary>The text of each card with a chart, without options that are not chosen.</summary>
     private const string Charts = """
-        [...document.querySelectorAll('.card:has(svg, table):not(:has(.prose, .key, .blocks))')].map(card =>
-          [...card.querySelectorAll('h2, text, th, option:checked, .set-notes > *')]
+        [...document.querySelectorAll('.card:has(svg)')].map(card =>
+          [...card.querySelectorAll('h2, text, option:checked, .set-notes > *')]
             .map(one => one.textContent).join(' '))
         """;
 
@@ -63,8 +63,8 @@ public sealed class DescribedChartsTests
             tiny.Call("check", "--workers", "1", "--new-seeds", "1", "--night", "2026-12-27");
             tiny.Call("check", "--workers", "1", "--new-seeds", "1", "--night", "2026-12-28");
             await Walk();
-            Assert.That(charts.Select(chart => chart.Where), Is.SupersetOf((string[])
-                ["Timeline", "Controller", "Transactions", "Conditions", "Replay", "History"]));
+            Assert.That(charts.Select(chart => chart.Where),
+                Is.SupersetOf(["Over time", "By set", "Replay", "History"]));
         }
 
         var named = (from chart in charts

@@ -108,18 +108,11 @@ public sealed class FileOverviewTests
         Assert.That(await LayoutTests.Faults(report), Is.Empty);
 
         await report.ChooseScenario("upgrade-strategies");
-        double[] inTab = (await Boxes(".main")).Single();
         Assert.That(pictures[1][2], Is.GreaterThan(700));
-        Assert.That(pictures[1][3], Is.GreaterThan(0.85 * inTab[3]));
-        Assert.That(await report.Pages(), Has.None.StartWith("Trade-off").And.No.Member("By set"));
-        foreach (string page in (string[])["Differences", "Values"])
-        {
-            await report.ChooseTab(page);
-            Assert.That(await report.Texts("svg .bad"),
-                Has.Length.InRange(1, 4).And.None.Match("better|worse|beaten|inconclusive"), page);
-        }
-
-        Assert.That(await report.Texts(".opens"), Is.Not.Empty);
+        Assert.That(await report.Pages(), Has.No.Member("Trade-off"));
+        await report.ChooseTab("Replay");
+        await report.Page.SelectAsync("[aria-label=set]", "hcu-mistake");
+        Assert.That(await report.Texts("[aria-label='Second set'] :checked"), Is.EqualTo(["hcu"]), "the baseline");
 
         Task<double[][]> Boxes(string selector) => report.Value<double[][]>(
             $"[...document.querySelectorAll('{selector}')]"

@@ -1,7 +1,6 @@
 using System.Text.Json;
 using System.Text.RegularExpressions;
 using System.Threading.Tasks;
-using FlowSim.Tests.Scenarios;
 using PuppeteerSharp;
 
 namespace FlowSim.Tests.Browser;
@@ -10,8 +9,6 @@ namespace FlowSim.Tests.Browser;
 [Long]
 public sealed class FirstScreenTests
 {
-    private const string BlockParts = ".block :is(caption, [scope=row], [data-field], .note)";
-
     private IBrowser browser = null!;
 
     [OneTimeSetUp]
@@ -30,17 +27,11 @@ public sealed class FirstScreenTests
         if (kind is "check") await report.ChooseScenario("tiny");
         JsonElement parts = SmallStudies.Of(kind).Html().GetProperty("parts");
         Assert.That(await report.Lines("#answer"), Is.Not.Empty.And.EqualTo(parts.Texts("answer")));
-        foreach (string name in (string[])["results", "problems"])
-        {
-            Assert.That(await report.Texts($"#{name} tbody :is(.value, .words)"),
-                Is.EqualTo(parts.Part(name)?.All("rows").SelectMany(row => row.All("cells"))
-                    .Select(cell => cell.Text("text")) ?? []));
-        }
-
-        IEnumerable<ResultBlock> blocks = (parts.Part("results")?.All("blocks") ?? [])
-            .Select(block => block.Deserialize<ResultBlock>(JsonSerializerOptions.Web)!);
-        Assert.That(await report.Texts($"#results {BlockParts}"), Is.EqualTo(blocks.SelectMany(TextsOf)));
-        Assert.That(await report.Texts(".stat"), Is.Empty);
+        Assert.That(await report.Texts("#table tbody tr > * + *"), Is.Not.Empty.And.EqualTo(parts.GetProperty("table")
+            .All("lines").SelectMany(line => line.All("cells")).Select(cell => cell.Text("text"))));
+        await report.Page.SetViewportAsync(new ViewPortOptions { Width = 1280, Height = 800 });
+        await report.Settle();
+        Assert.That(await report.Value<double>("byId('screen').getBoundingClientRect().bottom"), Is.AtMost(800));
         await report.Page.SetViewportAsync(new ViewPortOptions { Width = 390, Height = 800 });
         await report.Settle();
         foreach (string tab in await report.Pages())
@@ -52,37 +43,28 @@ public sealed class FirstScreenTests
         }
     }
 
-    [Test]
-    public async Task The_tables_and_lists_are_those_of_the_composer()
+    [TestCase("divergence"), TestCase("comparison")]
+    public async Task The_screen_and_the_details_are_those_of_the_composer(string kind)
     {
-        ComposedAnswer said = ResultText.Of(ResultOf("divergence"));
-        (AnswerParts parts, KeyTable problems) = (said.Parts, said.Parts.Problems!);
-        await using OpenReport report = await Open("divergence");
-        Assert.That(await report.Lines("#answer"), Is.EqualTo(parts.Answer));
-        Assert.That(await report.Texts("#assumptions dd"), Is.EqualTo(parts.Assumptions.Select(line => line.Text)));
-        Assert.That(await report.Texts("#next dt"), Is.EqualTo(parts.Next.Select(line => line.Label)));
-        Assert.That(await report.Texts($"#results {BlockParts}"), Is.Empty, "the study names no metric");
-        Assert.That(await report.Texts("#problems :is([scope=row], tbody td)"), Is.Not.Empty.And.EqualTo(problems.Rows
-            .SelectMany((row, i) => problems.Columns.Select(column => column.Cells[i].Text).Prepend(row.Label))));
-        Assert.That(await report.Texts("#problems thead tr:last-child > * + *"),
-            Is.EqualTo(problems.Columns.Select(column => column.Heading)));
-        Assert.That(await report.Texts("#problems h2 small, #problems > p"),
-            Is.EqualTo((string[])[problems.Caption, .. problems.Sentences, .. problems.Notes]));
-
+        ComposedAnswer said = ResultText.Of(ResultOf(kind));
+        await using OpenReport report = await Open(kind);
+        Assert.That(await report.Lines("#answer"), Is.EqualTo(said.Parts.Answer));
+        Assert.That(await report.Text("#absent"), Is.EqualTo(said.Parts.Absent));
+        Assert.That(await report.Text("#assumed"), Does.StartWith("Assumed: "));
+        await Shows(said.Parts.Table!);
         await report.ChooseTab("Details");
-        Assert.That(await report.Texts(BlockParts),
-            Is.Not.Empty.And.EqualTo(said.DetailParts.Blocks.SelectMany(TextsOf)));
-    }
+        await Shows(said.DetailParts.Table!);
 
-    [Test]
-    public async Task The_blocks_of_Results_are_those_of_the_composer()
-    {
-        KeyTable results = ResultText.Of(ResultOf("comparison")).Parts.Results!;
-        await using OpenReport report = await Open("comparison");
-        Assert.That(await report.Texts($"#results {BlockParts}"),
-            Is.Not.Empty.And.EqualTo(results.Blocks.SelectMany(TextsOf)));
-        Assert.That(await report.Texts("#results h2 small, #results > p"),
-            Is.EqualTo((string[])[results.Caption, .. results.Sentences, .. results.Notes]));
+        async Task Shows(Table table)
+        {
+            TableLayout layout = TableLayout.Of(table);
+            Assert.That(await report.Texts(".table:first-of-type :is(h2, thead tr > * + *, tbody tr > * + *)"),
+                Is.EqualTo((string[])
+                [
+                    layout.Caption, .. layout.Headings.SelectMany(line => line).Select(heading => heading.Text),
+                    .. layout.Lines.SelectMany(line => line.Cells).Select(cell => cell.Text),
+                ]));
+        }
     }
 
     [TestCase("divergence", "[crash-loop]", "diverge")]
@@ -90,7 +72,7 @@ public sealed class FirstScreenTests
     public async Task Each_count_opens_a_run_of_its_set_with_that_problem(string kind, string code, string told)
     {
         await using OpenReport report = await Open(kind);
-        string counts = "[...[...document.querySelectorAll('#problems tr')]"
+        string counts = "[...[...document.querySelectorAll('#table tr')]"
             + $".find(row => row.textContent.includes('{code}')).querySelectorAll('button')]";
         string[] sets = await report.Value<string[]>(counts
             + ".map(one => one.closest('table').tHead.lastChild.cells[one.parentNode.cellIndex].textContent)");
@@ -105,22 +87,24 @@ public sealed class FirstScreenTests
     }
 
     [Test]
-    public async Task A_halt_is_in_the_table_and_in_the_chart()
+    public async Task A_halt_and_its_control_are_in_the_table_and_in_the_picture()
     {
         await using OpenReport report = await Open("halt");
-        Assert.That(await report.Texts("#problems tr:has(.bad)"), Has.One.EndWith("[halt]10 of 10" + "0 of 10"));
-        Assert.That(await report.Texts("svg.chart:has(.halt) text.bad"), Has.One.StartWith("halted in 10 of 10"));
+        string[] headings = await report.Texts("#table thead tr > * + *");
+        Assert.That(await report.Texts("#table tr:has(.bad)"), Has.Some.EndWith("10 of 10" + "0 of 10"));
+        Assert.That(await report.Texts(".main svg :is(text, tspan)"),
+            Is.SupersetOf(headings).And.Some.Contain("halted"));
+        Assert.That(headings, Has.Length.EqualTo(2));
     }
 
     [Test]
-    public async Task A_rate_leads_to_a_run_a_node_and_its_first_wrong_block([Values] bool byKeyboard)
+    public async Task A_square_leads_to_a_run_a_node_and_its_first_wrong_block([Values] bool byKeyboard)
     {
         await using OpenReport report = await Open("divergence");
-        await report.ChooseTab("Divergence");
-        string rate = await report.Value<string>("document.querySelector('.opens').ariaLabel");
-        int diverged = int.Parse(Regex.Match(rate, @"^rolling: (\d+) of \d+ execution nodes \(by upgrade")
-            .Groups[1].Value, CultureInfo.InvariantCulture);
-        await Activate(".opens");
+        await Activate(".square:has(.diverged)");
+        await Activate(".lists .keys button:nth-child(2)");
+        int diverged = ResultOf("divergence").Divergence!.Arms.Single(arm => arm.Set is "rolling").Cases
+            .Count(windowed => windowed.DivergedInWindow);
         Assert.That(await report.Texts(".case"), Has.Length.EqualTo(diverged));
         await Activate(".case:last-child");
         string command = await report.Text("#command");
@@ -144,84 +128,47 @@ public sealed class FirstScreenTests
     }
 
     [Test]
-    public async Task A_search_shows_the_recommended_values_beside_todays()
+    public async Task A_search_shows_the_flags_that_it_recommends()
     {
         JsonElement tune = SmallStudies.Of("tune").Result().GetProperty("tune");
         JsonElement change = tune.All("proposals").Single(json => json.Text("set")
             == tune.GetProperty("overall").Text("set")).All("changes")[0];
         await using OpenReport report = await Open("tune");
-        await report.ChooseTab("Parameters");
-        Assert.That((await report.Texts(".settings td"))[..2],
-            Is.EqualTo(new[] { change.Text("today"), change.Text("value") }));
-        Assert.That(await report.Texts("td.taken"), Has.ItemAt(0).EqualTo(change.Text("value")));
+        Assert.That(await report.Texts(".adoption pre"),
+            Has.Some.Contain($"--hotstuff-min-timeout={change.Text("value")}"));
     }
 
-    [Test]
-    public void The_latency_curves_pass_through_the_reported_quantiles()
+    [TestCase("wait-to-finality-p50", 0.5), TestCase("wait-to-finality-p99", 0.99)]
+    public void The_latency_curve_passes_through_the_reported_quantile(string metric, double share)
     {
-        Tiny tiny = SmallStudies.Of("single");
-        JsonElement chart = Charts(tiny)[1];
-        double[] shares = [.. chart.All("shares").Select(share => share.GetDouble())];
-        foreach ((string metric, double share) in
-            new[] { ("wait-to-finality-p50", 0.5), ("wait-to-finality-p99", 0.99) })
-        {
-            Assert.That(
-                chart.All("curves").Select(json => json.All("seconds")[Array.IndexOf(shares, share)].GetDouble()),
-                Is.EqualTo(tiny.Result().All("estimates").Where(json => Says(json, "metric", metric))
-                    .Select(json => ValueOf(json.GetProperty("estimate")))).Within(0.001).And.Not.Empty);
-        }
+        ScenarioResult result = ResultOf("single");
+        Distribution chart = Distribution.Of(result, result.Charts().Table)!;
+        Assert.That(chart.Curves.Single().Seconds[chart.Shares.ToList().IndexOf(share)],
+            Is.EqualTo(result.Find(metric, "base")!.Estimate!.Value).Within(0.001));
     }
 
     [Test]
     public void The_chart_of_a_limit_has_the_values_that_the_limit_is_judged_by()
     {
-        Tiny tiny = SmallStudies.Of("sweep");
-        JsonElement[] limits = [.. tiny.Result().All("limits").Where(json => json.Part("estimate") is not null)];
-        JsonElement[] rows = Charts(tiny)[1].All("facets")[0].All("rows");
-        Assert.That(limits, Is.Not.Empty);
-        foreach (JsonElement limit in limits)
-        {
-            JsonElement[] marks = rows.Single(row => Says(row, "label", limit.Text("set"))).All("marks");
-            Assert.That(ValueOf(marks[Says(limit, "condition", "calm") ? 0 : 1]),
-                Is.EqualTo(ValueOf(limit.GetProperty("estimate"))));
-        }
-
-        Assert.That(rows.Where(row => Says(row, "badge", "★ best")).Select(row => row.Text("label")),
-            Is.Not.Empty.And.EqualTo(tiny.Result().GetProperty("decision").Texts("winners")));
-        Assert.That(rows.SelectMany(row => row.All("marks")).Select(ValueOf), Is.All.Positive, "absolute values");
+        ScenarioResult result = ResultOf("sweep");
+        IEnumerable<Mark> marks = result.SweepCharts().SelectMany(chart => chart.Facets)
+            .Where(facet => facet.Band is not null).SelectMany(facet => facet.Marks);
+        Assert.That(marks.Select(mark => (mark.Set, mark.Condition ?? "calm", mark.Value)), Is.Not.Empty
+            .And.EquivalentTo(result.Bounds.Select(bound => (bound.Set, bound.Condition, bound.Estimate!.Value))));
     }
 
     [Test]
     public void A_rare_cause_shows_its_weighted_risk()
     {
-        Tiny tiny = SmallStudies.Of("rare");
-        JsonElement risk = tiny.Result().GetProperty("rareCause").All("risks")
-            .Single(json => Says(json, "stratum", "with-cause") && Says(json, "outcome", "divergence"));
-        JsonElement facet = Charts(tiny)[0].All("facets")[0];
-        Assert.That(facet.Text("axis"), Is.EqualTo("risk per 100,000 upgrades"));
-        Assert.That(facet.All("rows")[0].All("marks")[0].GetProperty("high").GetDouble(),
-            Is.EqualTo(100_000 * risk.GetProperty("risk").GetProperty("high").GetDouble()).Within(1e-9));
-        Assert.That(tiny.Html().GetProperty("parts").Texts("answer"), Has.Some.Contain("1 in "));
-    }
-
-    private static IEnumerable<string> TextsOf(ResultBlock block)
-    {
-        int[] filled = ResultBlock.FilledColumns([block]);
-        return
-        [
-            block.Caption, .. filled.Select(at => block.Headings[at]),
-            .. block.Rows.SelectMany(row => filled.Select(at => row.Cells[at]).Prepend(row.Label)), .. block.Notes,
-        ];
+        ScenarioResult result = ResultOf("rare");
+        StratumRisk risk = result.RareCause!.Risks
+            .Single(entry => entry is { Stratum: Stratum.WithCause, Outcome: RiskOutcome.Divergence });
+        Assert.That(((Intervals)result.Picture()!).Facets[0].Marks.Select(mark => mark.High),
+            Has.Some.EqualTo(100 * risk.Risk.High).Within(1e-9));
     }
 
     private static ScenarioResult ResultOf(string kind) =>
         Simulate.Yaml(File.ReadAllText(SmallStudies.Of(kind).Scenario)).Scenarios.Single();
-
-    private static JsonElement[] Charts(Tiny tiny) => tiny.Html().GetProperty("overview").All("charts");
-
-    private static double ValueOf(JsonElement estimate) => estimate.GetProperty("value").GetDouble();
-
-    private static bool Says(JsonElement json, string name, string? value) => json.Text(name) == value;
 
     private Task<OpenReport> Open(string kind) =>
         OpenReport.Open(browser, Path.Combine(SmallStudies.Of(kind).Results, "s.html"));

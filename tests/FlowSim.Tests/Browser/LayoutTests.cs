@@ -59,7 +59,7 @@ public sealed class LayoutTests
 
     /// <summary>The titles of axes that count something, or list a factor's values with their units.</summary>
     private static readonly Regex WithoutUnit = new("^(View|block height|percentile|offline|timeout|strategy|criterion"
-        + "|risk per .+|min timeout"
+        + "|risk per .+|min timeout|(refused|lost) transactions.*|transactions (unsealed|overdue) .+"
         + "|(difference in )?(operator actions|local timeouts|diverged .*nodes per upgrade).*)$");
 
     /// <summary>The axis titles that each figure must have.</summary>
@@ -73,7 +73,7 @@ public sealed class LayoutTests
         ["view-duration"] = ["simulated time (s)", "mean view time (s)"],
         ["controller-error"] = ["simulated time (s)", "schedule error (s)"],
         ["controller"] = ["View time (s", "Schedule error (s", "Controller terms (s"],
-        ["compare"] = ["difference in median finality latency (s)"],
+        ["compare"] = ["change in median finality latency (s)"],
         ["divergence"] = ["nodes per upgrade"],
         ["trade-off"] = ["nodes per upgrade", "halted runs (%)"],
         ["rollout-impact"] = ["simulated time (s)", "finality"],
@@ -110,20 +110,16 @@ public sealed class LayoutTests
     }
 
     [Test]
-    public async Task The_cruise_report_keeps_every_page()
+    public async Task The_cruise_report_has_two_pages_of_charts_and_remembers_the_last()
     {
         await using OpenReport report = await Open("cruise");
         Assert.That(await report.Texts("[role=tab]"),
             Is.EqualTo((string[])["Answer", "Charts", "Replay", "Details"]));
-        Assert.That(await report.Pages(), Is.EquivalentTo((string[])
-        [
-            "Answer", "Replay", "Timeline", "Controller", "Conditions", "Latency", "Differences", "Values", "Limits",
-            "Schedule", "All metrics", "Details", "Over time",
-        ]));
-        await report.ChooseTab("Controller");
+        Assert.That(await report.Pages(), Is.EqualTo(["Answer", "Over time", "By set", "Replay", "Details"]));
+        await report.ChooseTab("By set");
         await report.ChooseTab("Answer");
         await report.Page.ClickAsync("[role=tab]:nth-child(2)");
-        Assert.That(await report.Text("#views [aria-pressed=true]"), Is.EqualTo("Controller"));
+        Assert.That(await report.Text("#views [aria-pressed=true]"), Is.EqualTo("By set"));
     }
 
     /// <summary>Releases up to 0.5.0 link to a scenario, or to a moment of one of its runs.</summary>
@@ -187,6 +183,7 @@ public sealed class LayoutTests
     internal static async Task<List<string>> Faults(OpenReport report)
     {
         Assert.That(await report.Texts("[role=tab]"), Has.Length.InRange(1, 4));
+        Assert.That(await report.Value<int>("page.tabs.filter(tab => tab.group === 'Charts').length"), Is.AtMost(3));
         List<string> wrong = [];
         foreach (int width in (int[])[1280, 900, 390])
         {

@@ -45,15 +45,15 @@ public sealed class LimitationsTests
     }
 
     [Test]
-    public async Task A_cell_opens_the_node_timeline_of_its_run()
+    public async Task A_square_opens_the_node_timeline_of_its_run()
     {
         await using IBrowser browser = await Chromium.Start();
         await using OpenReport report = await OpenReport.Open(browser, Path.Combine(Study.Results, "s.html"));
         Assert.That(await report.Scrolling(), Is.Empty);
-        await report.ChooseTab("Limitations");
-        await report.Page.ClickAsync(".mechanisms tr:nth-child(3) button");
+        await report.Page.ClickAsync(".square:has(.diverged)");
+        string ordering = column.All("orderings").First(json => json.Text("outcome") is "diverges")
+            .GetProperty("run").Text("set")!;
         Assert.That(await report.Value<string>("document.querySelector('svg.chart').dataset.subject"),
-            Is.EqualTo("hcu+join-before-activation-old+1, seed 1"));
-        Assert.That(await report.Text("#command"), Does.Contain("--node execution-003"));
+            Is.EqualTo($"{ordering}, seed 1"));
     }
 }

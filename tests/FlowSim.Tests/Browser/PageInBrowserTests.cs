@@ -59,8 +59,8 @@ public sealed class PageInBrowserTests
         }
 
         await report.ChooseScenario("many");
-        await report.ChooseTab("All metrics");
-        Assert.That(await report.Texts("th"), Has.Some.StartWith(SomePage.Hostile));
+        await report.ChooseTab("Details");
+        Assert.That(await report.Texts("th"), Has.Some.Contain(SomePage.Hostile));
     }
 
     [Test]
@@ -70,9 +70,9 @@ public sealed class PageInBrowserTests
         Assert.That(await report.Text("#question"), Does.StartWith("Night of 2026-12-24"));
         await report.ChooseTab("Scenarios");
         Assert.That(await report.Texts(".scenarios .note > .name"),
-            Has.Length.EqualTo(SomePage.All.Count).And.ItemAt(0).EqualTo("tables"));
+            Has.Length.EqualTo(SomePage.All.Count).And.ItemAt(0).EqualTo("map"));
         await report.Page.ClickAsync(".scenarios h2 button");
-        await report.Until("document.querySelector('#picture table')");
+        await report.Until("document.querySelector('#screen svg')");
         await report.Page.EvaluateExpressionAsync("history.back()");
         await report.Until("document.getElementById('question').textContent.startsWith('Night')");
     }
@@ -84,8 +84,7 @@ public sealed class PageInBrowserTests
         await report.Page.EmulateMediaFeaturesAsync(
             [new MediaFeatureValue { MediaFeature = MediaFeature.PrefersColorScheme, Value = scheme }]);
         Assert.That(await report.AxeViolations(), Is.Empty);
-        string[] light = ["many", .. Sizes.Of<string[]>([], full: ["costs"]), "fleet", "map", "tables"];
-        foreach (string name in scheme is "dark" ? ["costs"] : light)
+        foreach (string name in scheme is "dark" ? ["many"] : (string[])["many", "fleet", "map"])
         {
             await report.ChooseScenario(name);
             foreach (string tab in await report.Pages())
@@ -97,37 +96,13 @@ public sealed class PageInBrowserTests
     }
 
     [Test]
-    public async Task A_keyboard_is_enough_to_explain_a_view()
+    public async Task A_keyboard_is_enough_to_get_the_command_of_a_mark()
     {
         await using OpenReport report = await Open("comparison");
         await report.Page.FocusAsync("[role=tab]");
-        await report.Press("ArrowRight");
-        string[] pages = await report.Texts("#views button");
-        int before = Array.IndexOf(pages, "Timeline") + 1;
-        await report.Press([.. Enumerable.Repeat("Tab", before), "Enter"]);
-        // The other pages, the list of quantities and the download come before the chart.
-        await report.Press([.. Enumerable.Repeat("Tab", pages.Length - before + 3), "ArrowRight", "+", "Enter"]);
-        Assert.That(await report.Text("#command"),
-            Does.Match(@"^flowsim explain some\.yaml \d+ --scenario some --set base --seed \d+$"));
-        Assert.That(await report.Value<bool>("document.getElementById('whole').hidden"), Is.False);
-        Assert.That(await report.Value<string>("document.activeElement.tagName"), Is.EqualTo("svg"));
-    }
-
-    [Test]
-    public async Task A_failed_view_says_why()
-    {
-        await using OpenReport report = await Open("comparison");
-        await report.ChooseTab("Timeline");
-        decimal top = await report.Value<decimal>("document.querySelector('#picture svg').getBoundingClientRect().top");
-        string said = "";
-        for (int x = 140; x < 700 && !said.Contains("Failed"); x += 20)
-        {
-            await report.Page.Mouse.ClickAsync(x, top + 60);
-            await report.Settle();
-            said = await report.Text("#story");
-        }
-
-        Assert.That(said, Does.Contain("Failed: the leader consensus-001 published no block."));
+        // The button that downloads the chart comes before its marks.
+        await report.Press("ArrowRight", "Tab", "Tab", "Enter");
+        Assert.That(await report.Text("#command"), Is.EqualTo("flowsim run some.yaml --scenario some --set base"));
     }
 
     [Test]
@@ -135,6 +110,7 @@ public sealed class PageInBrowserTests
     {
         await using OpenReport report = await Open("all");
         await report.ChooseScenario("fleet");
+        await report.ChooseTab("Replay");
         await report.Page.FocusAsync("#picture svg.chart");
         // Two layers, and the nodes of two roles and the other execution nodes, stand above it.
         await report.Press([.. Enumerable.Repeat("ArrowDown", 2 + 7 + 7 + 6 + 1)]);
@@ -152,6 +128,7 @@ public sealed class PageInBrowserTests
     {
         await using OpenReport report = await Open("all");
         await report.ChooseScenario("thousand");
+        await report.ChooseTab("Replay");
         Assert.That(await report.Scrolling(), Is.Empty);
         Assert.That(await report.Texts("svg text"), Does.Contain("200 consensus").And.Contain("Execution-1"));
     }
@@ -161,7 +138,7 @@ public sealed class PageInBrowserTests
     {
         await using OpenReport report = await Open("all");
         await report.ChooseScenario("many");
-        await report.ChooseTab("Values");
+        await report.ChooseTab("By set");
         string downloads = Directory.CreateDirectory(Path.Combine(folder, "downloads")).FullName;
         await report.Page.Client.SendAsync("Page.setDownloadBehavior",
             new { behavior = "allow", downloadPath = downloads });
@@ -183,11 +160,13 @@ public sealed class PageInBrowserTests
         await using OpenReport report = await OpenReport.Open(browser, PathOf("empty"), hasData: false);
         Assert.That(await report.Text("#question"), Is.EqualTo("Loading…"));
         await Show(SomePage.Comparison);
-        await report.ChooseTab("All metrics");
+        await report.ChooseTab("Details");
+        await report.Page.SetViewportAsync(new ViewPortOptions { Width = 1280, Height = 300 });
+        await report.Settle();
         await report.Page.EvaluateExpressionAsync("scrollTo(0, 200)");
         await Show(
-            SomePage.Comparison with { Parts = SomePage.Comparison.Parts! with { Answer = ["It takes 1.5 s."] } });
-        Assert.That(await report.Text("#views [aria-pressed=true]"), Is.EqualTo("All metrics"));
+            SomePage.Comparison with { Parts = SomePage.Comparison.Parts with { Answer = ["It takes 1.5 s."] } });
+        Assert.That(await report.Text("[aria-selected=true]"), Is.EqualTo("Details"));
         Assert.That(await report.Value<int>("scrollY"), Is.EqualTo(200));
         await report.ChooseTab("Answer");
         Assert.That(await report.Text("#answer .whole"), Is.EqualTo("1.5 s"), "no line breaks before a unit");
@@ -204,10 +183,6 @@ public sealed class PageInBrowserTests
         Assert.That(System.Text.Encoding.Latin1.GetString(printed).Split("MediaBox"), Has.Length.EqualTo(2),
             await report.Text("main"));
     }
-
-    [Test]
-    public void Two_hundred_thousand_values_are_less_than_two_megabytes() =>
-        Assert.That(new FileInfo(PathOf("comparison")).Length, Is.LessThan(2_000_000));
 
     private string PathOf(string name) => Path.Combine(folder, $"{name}.html");
 

@@ -142,7 +142,7 @@ public sealed class RunTabTests
         using Tiny tiny = new(Split);
         await using OpenReport report = await Open(tiny);
         await report.ChooseTab("Answer");
-        await report.Page.ClickAsync("#problems td button");
+        await report.Page.ClickAsync("#table td button");
         string caption = (await report.Texts(".captions .current"))[0];
         Assert.That(caption, Does.Match(@"before block \d+, because consensus lost its quorum.*002 and -005"));
         Assert.That(await report.Texts(".stage:first-child .node:has(.involved) title"), Has.Length.EqualTo(2)
@@ -297,7 +297,7 @@ public sealed class RunTabTests
     }
 
     private static byte[] PageOf(PlayedRun run) => SomePage.Of(
-        [SomePage.WithOnly("tiny", ReplayChart.Of([run], [run.Run.Key.Set], ["set"], set => [set]))]);
+        [SomePage.Empty("tiny") with { Replay = ReplayChart.Of([run], [run.Run.Key.Set], ["set"], set => [set]) }]);
 
     private async Task<OpenReport> Open(Tiny tiny, bool hasAxe = false)
     {

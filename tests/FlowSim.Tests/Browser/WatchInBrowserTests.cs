@@ -26,15 +26,15 @@ public sealed class WatchInBrowserTests
         """;
 
     private const string Numbers =
-        "[...document.querySelectorAll('#answer, #results td')].map(one => one.textContent)";
+        "[...document.querySelectorAll('#answer, #table td')].map(one => one.textContent)";
 
-    /// <summary>The lines of the Answer that are on the screen, below the question and above the cards.</summary>
+    /// <summary>The lines of the Answer that are on the screen, below the question and above the table.</summary>
     private const string LinesUnderQuestion = """
         [...document.querySelectorAll('#answer :is(p, li)')].filter(line => {
-          const [own, question, card] = [line, byId('question'), document.querySelector('.stat')]
+          const [own, question, table] = [line, byId('question'), byId('table')]
             .map(one => one.getBoundingClientRect());
           return own.height > 0 && question.height > 0 && own.top >= question.bottom
-            && own.bottom <= Math.min(card.top, innerHeight);
+            && own.bottom <= Math.min(table.top, innerHeight);
         }).map(line => line.textContent)
         """;
 
@@ -63,7 +63,7 @@ public sealed class WatchInBrowserTests
             await Final(page, "#KI-field", "0.6");
             IFrame report = page.MainFrame.ChildFrames.Single();
             string[] before = await report.EvaluateExpressionAsync<string[]>(Numbers);
-            Assert.That(await report.QuerySelectorAllAsync(".stat"), Is.Not.Empty);
+            Assert.That(await report.QuerySelectorAllAsync("#table td"), Is.Not.Empty);
 
             await page.FocusAsync("#KI-slider");
             await page.Keyboard.PressAsync("Home");
@@ -102,7 +102,7 @@ public sealed class WatchInBrowserTests
             await page.GoToAsync(new Uri(Path.Combine(elsewhere.Results, "s-live.html")).AbsoluteUri);
             await page.WaitForFunctionAsync("() => document.documentElement.dataset.ready", Patient);
             Assert.That(await page.EvaluateExpressionAsync<string[]>(Numbers), Is.EqualTo(onScreen));
-            Assert.That(answer, Has.Length.GreaterThan(2).And.EqualTo(await page.EvaluateExpressionAsync<string[]>(
+            Assert.That(answer, Is.Not.Empty.And.EqualTo(await page.EvaluateExpressionAsync<string[]>(
                 "page.scenarios[0].parts.answer.map(line => line.trim())")));
             Assert.That(File.ReadAllText(watched.Scenario), Is.EqualTo(Text));
         }

@@ -105,23 +105,17 @@ public sealed class WatchSessionInBrowserTests
     }
 
     [Test]
-    public async Task A_study_has_one_baseline_and_its_cards_and_picture_on_the_first_screen()
+    public async Task A_study_has_one_baseline_and_all_of_its_answer_on_the_first_screen()
     {
         await using Meeting meeting = await Meeting.Start(Study);
         await meeting.Type("chunks-affected", "0.1%");
         Assert.That(await meeting.Text("#baseline"), Does.EndWith("base+hcu"));
         IFrame report = meeting.Page.MainFrame.ChildFrames.Single();
         Assert.That(await report.EvaluateExpressionAsync<string[]>(
-            "[...document.querySelectorAll('.stat-note')].map(note => note.textContent)"),
+            "[...document.querySelectorAll('#edit p')].map(line => line.textContent)"),
             Has.Length.EqualTo(2).And.One.Contain("vs base+hcu").And.One.Contain("vs base+rolling"));
-        Assert.That(await report.EvaluateExpressionAsync<string>("document.querySelector('.said-first').innerText"),
-            Does.Match("^[^.]*edited vs unedited"), "the headline is about the edit");
-        Assert.That(await report.EvaluateExpressionAsync<bool>("[...document.querySelectorAll('.stat, .main')]"
-            + ".every(box => box.getBoundingClientRect().top < innerHeight - 200)"));
-        await report.EvaluateExpressionAsync("chooseTab('Details')");
-        Assert.That(await report.EvaluateExpressionAsync<string[]>(
-            "[...document.querySelectorAll('h3')].map(heading => heading.textContent)"),
-            Has.One.EndsWith("vs base+hcu"));
+        Assert.That(await report.EvaluateExpressionAsync<double>(
+            "byId('screen').getBoundingClientRect().bottom - innerHeight"), Is.AtMost(0));
 
         await meeting.Click("#more-title");
         await meeting.Type("over", "2m");

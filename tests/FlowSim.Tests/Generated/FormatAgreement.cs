@@ -27,9 +27,6 @@ internal sealed partial class FormatAgreement
         report = ("the HTML report", Flat(html.Strings()));
     }
 
-    /// <summary>Whether this is an upgrade study with a sweep, whose tables have percentages without counts.</summary>
-    private bool IsSweep => result.Items("arms").Any(arm => arm.All("factors").Length > 0);
-
     /// <summary>A line for each violation of the property.</summary>
     /// <param name="fresh">A run with <c>--json</c>.</param>
     /// <param name="cached">A second one without it.</param>
@@ -127,21 +124,30 @@ internal sealed partial class FormatAgreement
     [
         .. Missing(result.Text("answer")!, terminal,
             ("the HTML report's answer", Flat(string.Join('\n', html.Items("parts.answer"))))),
-        .. result.All("claims").Where(claim => claim.Text("section") is not ("details" or "drawbacks" or "notes"))
-            .SelectMany(claim => AnswerLines.Split(claim.Text("sentence")!))
+        .. result.All("claims").SelectMany(PrintedLinesOf)
             .SelectMany(line => Missing(line, terminal, markdown, report)),
         .. new[] { "parts.errors", "parts.answer", "details.sentences", "details.findings", "details.notes" }
             .SelectMany(path => html.At(path)!.Value.EnumerateArray())
             .SelectMany(line => Missing(line.GetString()!, terminal, markdown)),
         .. html.Items("details.tables").SelectMany(table => table.All("rows"))
             .SelectMany(row => Missing($"| {string.Join(" | ", row.EnumerateArray())} |", markdown)),
-        .. result.Items("map.cells").Where(cell => cell.Number("met.total") > 0)
-            .SelectMany(cell => Missing(Ratio(cell.At("met")), terminal, markdown, report)),
+        .. result.Items("map.cells").Where(cell => cell.Number("met.total") > 1)
+            .SelectMany(cell => Missing(Ratio(cell.At("met")).Replace("/", " of "), terminal, markdown, report)),
         .. result.Items("divergenceRates.arms").Index().SelectMany(arm => Rates(arm.Item, arm.Index)),
         .. result.Items("estimates").Where(IsShown).SelectMany(Estimate),
-        .. GraveProblems.Violations(result, result.Text("answer")!.Split('\n')),
+        .. GraveProblems.Violations(
+            result.Items("findings").Select(json => json.Text("code")!), result.Text("answer")!.Split('\n')),
         .. Numerals(),
     ];
+
+    /// <summary>An assumption is printed as a clause with its key, so without its capital and its full stop.</summary>
+    private static IEnumerable<string> PrintedLinesOf(JsonElement claim)
+    {
+        string sentence = claim.Text("sentence")!;
+        if (claim.Text("section") is "assumptions") return [$"{sentence[1..^1]} ({claim.Text("label")})."];
+        if (claim.Text("section") is "details" or "drawbacks" or "notes") return [];
+        return AnswerLines.Split(sentence);
+    }
 
     /// <summary>Markdown has every number from the terminal's answer to its closing lines, except those in paths.
     /// </summary>
@@ -179,23 +185,13 @@ internal sealed partial class FormatAgreement
         if (html.Items("divergences.arms")[index].All("cases").DistinctBy(json => json.Number("seed")).Count()
             != arm.Number("runsWithDivergence.events"))
             yield return $"the HTML report lists other runs with a divergence for {name}";
-        JsonElement execution = arm.All("roles").Single(role => role.Text("role") is "execution");
-        if (IsSweep || execution.Number("diverged.total") is not > 0) yield break;
-        if (HasNodesPerUpgrade(execution.Number("diverged.events") / arm.Number("runsHalted.total"))) yield break;
-        foreach (string line in Missing(Ratio(execution.At("diverged")), terminal)) yield return line;
     }
-
-    private bool HasNodesPerUpgrade(double? nodes) => html.Items("details.blocks")
-        .Where(block => block.Text("title")!.Says("^Diverged execution nodes per upgrade"))
-        .SelectMany(block => block.Items("rows"))
-        .Where(row => terminal.Text.Contains($"{row.Text("label")} {row.Text("value")} "))
-        .Any(row => PrintedNumber.In(row.Text("value")!).Any(number => number.Is(nodes)));
 
     /// <summary>Whether every format must show an estimate: one of the first primary metric in the base case, unless
     /// the tables are about the cases of an upgrade.</summary>
     private bool IsShown(JsonElement json) => json.Text("condition") is "calm" && json.At("estimate") is not null
         && result.Items("primaryMetrics") is [var first, ..] && first.ValueEquals(json.Text("metric"))
-        && (result.Text("kind") is not "divergence" || result.Items("arms").Length > 1);
+        && result.Text("kind") is not "divergence";
 
     /// <summary>Each format has the value with up to four decimals, and marks it if it is only a bound.</summary>
     private IEnumerable<string> Estimate(JsonElement json)
@@ -211,9 +207,9 @@ internal sealed partial class FormatAgreement
         string number = $@"(?<![\d.])({string.Join('|', roundings)})(?!\.?\d)";
         string pattern = json.At("estimate.censoring")?.GetString() switch
         {
-            "at-least" => $@"(≥ ?|at least )(\d+/\d+ = )?{number}",
+            "at-least" => $@"(≥ ?|at least ){number}|halted|never",
             "at-most" => $"(≤ ?|at most ){number}",
-            "in-part" => $@"{number}( ?\S+){{0,3}} until",
+            "in-part" => "halted",
             _ => number,
         };
         return ((IEnumerable<(string Name, string Text)>)[terminal, markdown, report])

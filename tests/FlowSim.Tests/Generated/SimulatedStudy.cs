@@ -8,16 +8,11 @@ namespace FlowSim.Tests.Generated;
 internal sealed class SimulatedStudy
 {
     /// <summary>The studies whose text is checked. Each of the others has only one test.</summary>
-    private static readonly HashSet<AnyStudy> Shared =
-    [
-        .. RenderedTextTests.AllSeeds.Select(AnyStudy.Of), AnyStudy.DecidedStall, AnyStudy.DecidedUpgrade,
-        AnyStudy.CostlyLeader,
-    ];
+    private static readonly HashSet<AnyStudy> Shared = [.. ScreenTests.AllSeeds.Select(AnyStudy.Of)];
 
     private static readonly ConcurrentDictionary<AnyStudy, Lazy<SimulatedStudy>> Simulated = [];
 
     private readonly (RunOutput Fresh, RunOutput Cached)? outputs;
-    private readonly RenderedStudy? rendered;
     private AnswerSubject? subject;
 
     private SimulatedStudy(AnyStudy study)
@@ -38,10 +33,8 @@ internal sealed class SimulatedStudy
         Shown = Answers.ShownParts.PartsShown(tiny);
         string proposals = Path.Combine(tiny.Results, "s", "tiny-proposals.yaml");
         AnsweredYaml = File.Exists(proposals) ? File.ReadAllText(proposals) : study.Yaml;
-        if (!Shared.Contains(study)) return;
-        if (study.Command is "run") Figures = ChartAgreement.Of(tiny, evaluated!);
-        string details = outputs?.Cached.Output ?? tiny.Call(study.Command, "--workers", "1").Output;
-        rendered = RenderedStudy.Read(tiny.Results, Answer, details) with { Yaml = study.Yaml };
+        Evaluated = evaluated;
+        if (Shared.Contains(study) && study.Command is "run") Figures = ChartAgreement.Of(tiny, evaluated!);
     }
 
     /// <summary>The terminal's short answer.</summary>
@@ -62,7 +55,8 @@ internal sealed class SimulatedStudy
     /// <summary>Only <c>run</c> passes its result on. The other commands' subject is their kind of study.</summary>
     public AnswerSubject Subject => subject ?? Enum.Parse<AnswerSubject>(Result.Text("kind")!, ignoreCase: true);
 
-    public RenderedStudy Rendered => rendered ?? throw new InvalidOperationException("its text was not kept");
+    /// <summary>The typed result; null for another command than <c>run</c>.</summary>
+    public ScenarioResult? Evaluated { get; }
 
     public static SimulatedStudy Of(AnyStudy study) => Shared.Contains(study)
         ? Simulated.GetOrAdd(study, same => new(() => new SimulatedStudy(same))).Value

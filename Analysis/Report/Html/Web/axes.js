@@ -123,9 +123,10 @@ const scaleOf = (values, from, to, room = 0.06) => {
 const logScaleOf = (values, from, to, room) => {
   const powers = scaleOf(values.map(Math.log10), from, to, room), { low, high } = powers;
   const decades = ticks(Math.floor(low), high, 8).filter(Number.isInteger);
-  const round = decades.flatMap(power => (high - low < 3 ? [1, 3] : [1]).map(factor => factor * 10 ** power));
+  const round = decades.flatMap(power => (high - low < 2 ? [1, 2, 5] : high - low < 3 ? [1, 3] : [1])
+    .map(factor => factor * 10 ** power)).filter(tick => tick >= 10 ** low && tick <= 10 ** high);
   return { ...powers, at: value => powers.at(Math.log10(Math.max(0, value))),
-    ticks: round.filter(tick => tick >= 10 ** low && tick <= 10 ** high) };
+    ticks: round.length > 1 ? round : ticks(10 ** low, 10 ** high, 5) };
 };
 
 /** Shades what meets the limits. @type {(x: Scale, y: Scale, ...bands: (Band | null)[]) => SVGElement[]} */
@@ -224,12 +225,9 @@ const marker = (colour, x, y, isHollow = false, r = 5) => shape('path', {
 const seriesKey = (scenario, { name, colour }, room) => ({ text: described(scenario, name, room),
   symbol: (x, y) => shape('g', { class: colourClass(colour) }, marker(colour, x, y)) });
 
-/** @type {Record<string, string>} */
-const keyShapes = { fault: 'm-9 -6h18v12h-18z', timeout: 'm5 -5v10' };
-
-/** The key of a line or area with some classes. @type {(text: string, style: string) => Key} */
+/** The key of a line with some classes. @type {(text: string, style: string) => Key} */
 const styleKey = (text, style) =>
-  ({ text, symbol: (x, y) => shape('path', { d: `M${x} ${y}${keyShapes[style] ?? 'm-9 0h18'}`, class: style }) });
+  ({ text, symbol: (x, y) => shape('path', { d: `M${x - 9} ${y}h18`, class: style }) });
 
 /**
  * A legend in as many lines as it needs.

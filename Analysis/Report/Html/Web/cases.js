@@ -1,12 +1,11 @@
-// The list beside the node timeline, which leads from a divergence rate to a run, node and first wrong block.
+// The list beside the node timeline, which leads from a set's divergences to a run, node and first wrong block.
 
 /**
  * @typedef {{ node: string, role: string, kind: string, began: number, at: number, height: number,
- *   detected: number | null, by: string | null, repaired: number | null, group: string | null }} Divergence
- * @typedef {{ seed: number, isCounted: boolean, divergence: Divergence, realAt?: number }} ListedCase
+ *   detected: number | null, by: string | null, repaired: number | null }} Divergence
+ * @typedef {{ seed: number, divergence: Divergence, realAt?: number }} ListedCase
  * @typedef {{ name: string, scenario: string, set: string, isCut: boolean, cases: ListedCase[] }} ListedArm
  * @typedef {{ from: number, until: number, withholdsStalls: boolean, arms: ListedArm[] }} DivergenceList
- * @typedef {{ arm: number, role: string | null, kind: string | null, group: string | null }} CaseFilter
  *
  * @typedef {object} TimelineState The selection in the Replay tab.
  * @property {string} [set]
@@ -22,7 +21,6 @@
  * @property {number} [speed]
  * @property {boolean} [isPlaying]
  * @property {string} [only] The part that takes all the room: 'nodes' or 'timeline'.
- * @property {CaseFilter} [filter]
  * @property {{ node: string, at: number }} [divergence] The selected divergence.
  */
 
@@ -47,15 +45,6 @@ const divergenceText = one => `${one.node} diverged (${one.kind} at ${secondsTex
   + (one.repaired === null ? '' : ` Correct again at ${secondsText(one.repaired)}.`);
 
 /**
- * @param {ListedArm} arm
- * @param {CaseFilter | undefined} filter
- */
-const casesOf = (arm, filter) => arm.cases.filter(({ isCounted, divergence }) =>
-  (!filter?.role || divergence.role === filter.role)
-    && (!filter?.kind || (isCounted && divergence.kind === filter.kind))
-    && (!filter?.group || divergence.group === filter.group));
-
-/**
  * Selects a divergence with its run and node, and describes it in the footer.
  * @param {Scenario} scenario
  * @param {ListedArm} arm
@@ -72,43 +61,20 @@ const chooseCase = (scenario, arm, { seed, divergence, realAt }) => {
 };
 
 /**
- * Opens the node timeline on the first divergence behind a rate.
- * @param {Scenario} scenario
- * @param {CaseFilter} filter
- */
-const openCases = (scenario, filter) => {
-  const arm = scenario.divergences?.arms[filter.arm], [first] = arm ? casesOf(arm, filter) : [];
-  if (!arm || !first) return;
-  timelineState(scenario).filter = filter;
-  chooseTab('Replay');
-  chooseCase(scenario, arm, first);
-  redraw();
-  /** @type {HTMLElement | null} */ (document.querySelector('#cases [aria-current=true]'))
-    ?.focus({ preventScroll: true });
-};
-
-/**
  * Lists the displayed set's divergences; empty for none.
  * @param {Scenario} scenario
  * @param {string} set
  */
 const caseList = (scenario, set) => {
   const state = timelineState(scenario), arms = scenario.divergences?.arms ?? [];
-  const index = arms.findIndex(one => one.set === set && one.scenario === (state.scenario ?? scenario.name));
-  if (index < 0 || arms[index].cases.length === 0) return [];
-  const arm = arms[index], filter = state.filter?.arm === index ? state.filter : undefined;
-  const cases = casesOf(arm, filter);
-  const which = [arm.name, filter?.role, filter?.kind, filter?.group].filter(Boolean).join(', ');
+  const arm = arms.find(one => one.set === set && one.scenario === (state.scenario ?? scenario.name));
+  if (!arm || arm.cases.length === 0) return [];
+  const { cases } = arm;
   /** @param {ListedCase} one */
   const isChosen = ({ seed, divergence }) =>
     seed === state.seed && divergence.node === state.divergence?.node && divergence.at === state.divergence.at;
-  const showAll = () => {
-    state.filter = undefined;
-    redraw();
-  };
   return [element('div', { id: 'cases', role: 'group', 'aria-label': 'Divergences' },
-    element('h3', {}, `${cases.length} divergence${cases.length === 1 ? '' : 's'}: ${which}`),
-    ...(cases.length < arm.cases.length ? [button(showAll, { class: 'link' }, `Show all ${arm.cases.length}`)] : []),
+    element('h3', {}, `${cases.length} divergence${cases.length === 1 ? '' : 's'}: ${arm.name}`),
     ...(arm.isCut ? [element('span', {}, 'First seeds only; divergence-cases.csv has all.')] : []),
     ...cases.map(one => button(() => {
       chooseCase(scenario, arm, one);

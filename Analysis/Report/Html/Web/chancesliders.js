@@ -40,15 +40,13 @@ kinds.chancesliders = ({ chances, arms, contests, breakEvens }, scenario) => {
 
   /** @returns {Panel & Intervals} */
   const chart = () => ({
-    kind: 'intervals', name: 'Chances', title: 'Expected downtime per upgrade at these chances (means)', isRates: false,
-    series: arms.map((arm, i) => ({ name: arm.label, colour: i })),
+    kind: 'intervals', title: 'Expected downtime per upgrade at these chances (means)',
     facets: [{ title: '', axis: 'expected downtime (min)', isDifference: false, band: null,
       // A fixed axis, so that a slider moves the marks and not the ticks.
-      spans: [0, Math.max(...arms.flatMap(arm => arm.seconds)) / 60],
-      rows: arms.map((arm, i) => ({ label: arm.label, text: textOf(arm), badge: arm.symptoms ?? '', tone: 2,
-        isTotal: false,
-        marks: [{ series: i, value: minutesOf(arm), story: `${arm.label}: ${textOf(arm)} per upgrade.`, low: null,
-          high: null, isCensored: arm.isCensored, runs: [], set: null, scenario: null, opens: null }] })) }],
+      extent: [0, Math.max(...arms.flatMap(arm => arm.seconds)) / 60],
+      rows: arms.map((arm, i) => ({ label: arm.label, text: textOf(arm), badge: '', tone: 0,
+        marks: [{ colour: i, value: minutesOf(arm), story: `${arm.label}: ${textOf(arm)} per upgrade.`, low: null,
+          high: null, isCensored: arm.isCensored, harm: arm.symptoms, runs: [], set: null }] })) }],
   });
 
   const leaders = () => contests.map(({ point, isInFlowGo, arms: among }) => {

@@ -67,8 +67,7 @@ const download = (plot, name, scenarios) => {
   const notes = [
     ...[...plot.querySelectorAll('p')].map(shownText),
     ...setNotes(`${title}\n${labelsIn(plot)}`, scenarios).map(({ names, text }) => `${names}: ${text}`),
-    // The details open with the study's size.
-    ...study ? [study.question, ...study.details?.sentences.slice(0, 1) ?? [], ...study.parts.errors] : [],
+    ...study ? [study.question, study.parts.table?.caption ?? '', ...study.parts.errors] : [],
   ];
   classList.add('light');
   const file = new XMLSerializer().serializeToString(standalone(plot, heading, notes.filter(Boolean)));

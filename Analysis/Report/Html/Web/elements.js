@@ -63,13 +63,6 @@ const unbroken = text => text.split(/(\d+ of \d+|[-+]?\d[\d.,]* (?:s|ms|pp|h|min
 /** The class of a `Tone`. @param {number} tone @returns {ToneClass} */
 const toneOf = tone => /** @type {const} */ (['', 'good', 'bad', 'worse'])[tone] ?? '';
 
-/** @typedef {{ text: string, tone: number, rank?: string, problems?: string }} SetBadge Old ones have only a text. */
-
-/** A set's rank, and then its problems in red. @param {SetBadge} badge */
-const badgeOf = ({ text, tone, rank = text, problems = '' }) => [
-  element('span', { class: toneOf(tone) || 'soft' }, rank), rank && problems ? '; ' : '',
-  ...problems ? [element('span', { class: 'bad' }, problems)] : []];
-
 /** The colours of the sets after the baseline, and those of all else, which are the ones that sets get last. */
 const setColours = ['set-1', 'set-2', 'set-3', 'set-4', 'set-5', 'set-6', 'set-7'],
   otherColours = ['base-case', 'set-4', 'set-5', 'set-6', 'set-7', 'set-3'];
@@ -90,26 +83,7 @@ const colourClass = colour => {
  * @param {string} set
  * @param {string[]} others
  */
-const styleOf = ({ sets, colours }, set, others = []) =>
-  colours?.[sets.indexOf(set)] ?? Math.max(0, [...new Set([...sets, ...others])].indexOf(set));
-
-/** @type {(scenario: Scenario, set: string) => string} */
-const colourOf = (scenario, set) => colourClass(styleOf(scenario, set));
-
-/** @param {string} condition */
-const conditionName = condition => condition === 'calm' ? 'base case' : condition;
-
-/**
- * Toggle buttons for a chart's sets; none if all sets fit.
- * @param {Scenario} scenario
- */
-const setToggles = scenario => scenario.sets.length <= mostLanes ? [] : scenario.sets.map(set => button(() => {
-  const others = scenario.shown.filter(one => one !== set);
-  scenario.shown = others.length === scenario.shown.length ? [...others.slice(0, mostLanes - 1), set]
-    : others.length > 0 ? others : scenario.shown;
-  scenario.state.shown = scenario.shown;
-  redraw();
-}, { class: colourOf(scenario, set), 'aria-pressed': scenario.shown.includes(set) }, set));
+const styleOf = ({ sets }, set, others) => Math.max(0, [...new Set([...sets, ...others])].indexOf(set));
 
 /**
  * Draws tabs as cards side by side. A card with a chart gets a button that downloads it.
@@ -118,10 +92,9 @@ const setToggles = scenario => scenario.sets.length <= mostLanes ? [] : scenario
  * @param {Scenario[]} scenarios Those whose sets the captions describe.
  */
 const drawCards = (host, tabs, scenarios = page.scenarios) => {
-  const cards = tabs.map((tab, i) => {
+  const cards = tabs.map(tab => {
     const heading = tab.heading ?? tab.title, plot = element('div', { class: 'plot' });
-    const name = tabs.length > 1 ? `${tab.title} ${i + 1}` : tab.title;
-    const save = button(() => download(plot, name, scenarios),
+    const save = button(() => download(plot, tab.title, scenarios),
       { class: 'download', 'aria-label': `Download SVG: ${heading}` }, '↓ SVG');
     host.append(element('section', { class: 'panel card' },
       element('div', { class: 'panel-head' }, element('h2', {}, heading), save), plot));
@@ -139,14 +112,3 @@ const drawCards = (host, tabs, scenarios = page.scenarios) => {
   const notes = [...host.querySelectorAll('.panel :is(.note, .set-notes)')], texts = notes.map(one => one.textContent);
   if (cards.length > 1) notes.forEach((note, i) => note.toggleAttribute('hidden', texts.indexOf(texts[i]) < i));
 };
-
-/** @param {Table} table */
-const tableOf = table => [
-  element('table', {}, element('caption', {}, table.title),
-    element('thead', {}, element('tr', {}, ...table.header.map(text =>
-      text === '' ? element('td') : element('th', { scope: 'col' }, text)))),
-    element('tbody', {}, ...table.rows.map(row => element('tr', {}, ...row.map((text, column) =>
-      column === 0 ? element('th', { scope: 'row' }, text) : element('td', {}, text)))))),
-  ...(table.notes.length === 0 ? []
-    : [element('ul', { class: 'soft' }, ...table.notes.map(note => element('li', {}, note)))]),
-];

@@ -123,8 +123,7 @@ kinds.seedpools = ({ seeds, findings, pools, notes }) => [{
     element('ul', {}, ...findings.map(({ text, command }) => element('li', {}, text, button(() => {
       tell(text, command);
       byId('copy').click();
-    }, { class: 'cell' }, element('code', {}, ...command.split(/(--\w+)/).map((part, i) =>
-      i % 2 === 1 ? element('span', { class: 'whole' }, part) : part)))))),
+    }, { class: 'cell' }, commandCode(command))))),
     ...pools.flatMap(({ heading, rates }) => [element('h3', {}, ...unbroken(heading)),
       element('ul', {}, ...rates.map(rate => element('li', {}, rate)))]))),
 }];

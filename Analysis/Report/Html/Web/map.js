@@ -1,10 +1,10 @@
 // Shares of runs over two factors. The darker a cell, the fewer of its runs meet the outcome.
 
 /**
- * @typedef {{ share: number | null, text: string, note: string, story: string, set?: string,
- *   hasSymptoms?: boolean }} HeatCell
- * @typedef {{ name: string, title: string, xName: string, yName: string, xs: string[], ys: string[],
- *   cells: HeatCell[], holds?: number }} Heatmap
+ * @typedef {{ share: number | null, text: string, note: string, problem: string, story: string,
+ *   set: string | null }} HeatCell
+ * @typedef {{ title: string, xName: string, yName: string, xs: string[], ys: string[], cells: HeatCell[],
+ *   holds: number }} Heatmap
  */
 
 /**
@@ -12,11 +12,15 @@
  * @param {Scenario} scenario
  */
 kinds.heatmap = (panel, scenario) => {
+  /** The lines below a cell's count. @type {(cell: HeatCell, width: number) => string[]} */
+  const notesOf = ({ note, problem }, width) =>
+    [note, problem].filter(Boolean).flatMap(text => linesOf(`${text} `, width, 12));
+
   /** @param {HeatCell} cell @returns {Attributes} */
-  const fillOf = ({ share, hasSymptoms }) => {
+  const fillOf = ({ share, problem }) => {
     if (share === null) return { class: 'none' };
-    if (share < (panel.holds ?? 1)) return { class: 'missed', opacity: 0.08 + 0.42 * (1 - share) };
-    return { class: hasSymptoms ? 'out' : 'met' };
+    if (share < panel.holds) return { class: 'missed', opacity: 0.08 + 0.42 * (1 - share) };
+    return { class: problem ? 'out' : 'met' };
   };
 
   /**
@@ -24,9 +28,9 @@ kinds.heatmap = (panel, scenario) => {
    * @param {{ x: number, y: number, width: number, height: number }} box
    */
   const cellOf = (cell, box) => {
-    const notes = linesOf(cell.note, box.width - 4, 12), isLarge = box.width >= 130;
-    const x = box.x + box.width / 2, y = box.y + (box.height - (cell.note ? textLine * notes.length : 0)) / 2 + 6;
-    const command = cell.set === undefined ? '' : commandOf(scenario, cell.set);
+    const notes = notesOf(cell, box.width - 4), isLarge = box.width >= 130;
+    const x = box.x + box.width / 2, y = box.y + (box.height - textLine * notes.length) / 2 + 6;
+    const command = cell.set === null ? '' : commandOf(scenario, cell.set);
     return pressable('', cell.story, () => tell(cell.story, command),
       shape('rect', { ...box, rx: 4, ...fillOf(cell) }),
       shape('text', { x, y, 'text-anchor': 'middle', class: isLarge ? 'huge' : 'strong' }, cell.text),
@@ -39,13 +43,13 @@ kinds.heatmap = (panel, scenario) => {
     const room = roomIn(host), { xs, ys } = panel;
     const names = ys.map(level => linesOf(level, room.width * 0.25));
     const left = 10 + Math.max(...[panel.yName, ...names.flat()].map(line => widthOf(line)));
-    const words = [...xs, ...panel.cells.map(cell => cell.note)].flatMap(text => linesOf(text, 0));
+    const words = [...xs.flatMap(text => linesOf(text, 0)), ...panel.cells.flatMap(cell => notesOf(cell, 0))];
     const wide = Math.max((room.width - left) / xs.length, ...words.map(word => widthOf(word, 13) + 4),
       ...panel.cells.map(cell => widthOf(cell.text, 14, true) + 6));
     const heads = xs.map(level => linesOf(level, wide - 4, 13)), width = Math.floor(left + wide * xs.length);
     const top = 4 + textLine * (1 + Math.max(...heads.map(lines => lines.length)));
     const tall = 22 + textLine * Math.max(...names.map(lines => lines.length),
-      ...panel.cells.map(cell => 1 + linesOf(cell.note, wide - 8, 12).length));
+      ...panel.cells.map(cell => 1 + notesOf(cell, wide - 8).length));
     const chart = chartOf(width, top + tall * ys.length, panel.title);
     chart.append(shape('text', { x: left - 8, y: top - 7, 'text-anchor': 'end', class: 'axis-label' }, panel.yName),
       shape('text', { x: (left + width) / 2, y: 13, 'text-anchor': 'middle', class: 'axis-label' }, panel.xName),
@@ -59,22 +63,6 @@ kinds.heatmap = (panel, scenario) => {
     host.append(chart);
   };
 
-  return [{ title: panel.name, heading: panel.title, draw,
-    hint: 'The darker the red, the more runs fail. Amber: met, but with symptoms. Click a cell for more.' }];
+  return [{ title: panel.title, draw,
+    hint: 'The darker the red, the more runs fail. Amber: met, but with a harm. Click a cell for more.' }];
 };
-
-/**
- * @param {{ title: string, holds: number, measured: string, xName: string, yName: string, xs: string[], ys: string[],
- *   cells: { set: string, share: number | null, met: string, range: string, median: string, halted: number,
- *     symptoms?: string }[] }} panel
- * @param {Scenario} scenario
- */
-kinds.map = (panel, scenario) => kinds.heatmap({
-  ...panel, name: 'Map', title: `Runs in which ${panel.title}, and the median`,
-  cells: panel.cells.map(({ set, share, met, range, median, halted, symptoms = halted ? `${halted} halted` : '' }) =>
-    share === null ? { set, share, text: 'no run', note: symptoms, story: `${set}: no run is counted.` } : {
-      set, share, text: met, note: symptoms || median, hasSymptoms: symptoms !== '',
-      story: `${set}: ${met} runs meet the outcome (95% CI ${range}). Median of ${panel.measured}: ${median}.`
-        + (symptoms && ` Symptoms: ${symptoms}.`),
-    }),
-}, scenario);

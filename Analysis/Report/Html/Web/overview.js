@@ -2,9 +2,9 @@
 
 /**
  * @typedef {{ label: string, value: string, note: string, change: string, tone: number }} KeyNumber
- * @typedef {{ numbers: KeyNumber[], symptoms?: string[], charts: Panel[], more?: Panel[] }} Overview
- * @typedef {{ sentences: string[], tables: Table[], findings?: string[], notes: string[],
- *   blocks?: ResultBlock[], caption?: string | null }} Details
+ * @typedef {{ numbers: KeyNumber[], charts: Panel[], more: Panel[] }} Overview
+ * @typedef {{ sentences: string[], timeline: LabelledLine[], table: TableLayout | null, tables: PlainTable[],
+ *   findings: string[], notes: string[] }} Details
  * @typedef {{ rank: number, findings: number[], isUnexpected: boolean }} Triage
  */
 
@@ -16,70 +16,48 @@ const statOf = key => element('div', { class: 'stat card' }, element('p', { clas
     ...(key.change ? [' ', element('span', { class: `stat-change ${toneOf(key.tone)}` }, key.change)] : [])),
   element('p', { class: 'stat-note' }, ...unbroken(key.note)));
 
-/** The cards of a check, or those beside a slider. @param {Overview} overview */
-const statsOf = ({ numbers, symptoms = [] }) => element('div', { class: 'stats' }, ...numbers.map(statOf),
-  ...symptoms.map(text => element('p', { class: 'symptoms bad' }, text)));
-
 /** @type {(panels: Panel[], scenario: Scenario) => Tab[]} */
-const pagesOf = (panels, scenario) => panels.flatMap(panel => kinds[panel.kind](panel, scenario));
+const cardsOf = (panels, scenario) => panels.flatMap(panel => kinds[panel.kind](panel, scenario));
 
-/**
- * @param {Details} details
- * @returns {Tab}
- */
-const detailsTab = details => {
-  /**
-   * @param {string} title
-   * @param {string[]} lines
-   */
+/** @type {(details: Details, scenario: Scenario) => Tab} */
+const detailsTab = ({ sentences, timeline, table, tables, findings, notes }, scenario) => {
+  /** @type {(title: string, lines: string[]) => HTMLElement[]} */
   const list = (title, lines) => lines.length === 0 ? []
     : [element('h3', {}, title), element('ul', {}, ...lines.map(line => element('li', {}, line)))];
   return {
     title: 'Details', heading: 'Why it happened, and how it was computed', hint: '',
     draw: host => {
-      host.append(element('div', { class: 'prose' }, ...list('The study', details.sentences),
-        ...details.caption ? [element('h3', {}, details.caption)] : [],
-        ...blocksOf(details.blocks), ...details.tables.flatMap(tableOf), ...list('Problems', details.findings ?? []),
-        ...list('Notes', details.notes)));
-      layOutBlocks(host);
+      host.append(element('div', { class: 'prose' }, ...list('The study', sentences), ...timelineOf(timeline),
+        ...[...table ? [table] : [], ...tables.map(layoutOf)].map(one => tableOf(one, scenario)),
+        ...list('Problems', findings), ...list('Notes', notes)));
+      layOutTables(host);
     },
   };
 };
 
 /**
- * Puts the trade-offs on one page, in the place of the first.
- * @param {Tab[]} pages
- * @returns {Tab[]}
+ * A page of the Charts tab. Several charts stand in pairs, except those with controls of their own.
+ * @type {(page: Scenario['pages'][number], scenario: Scenario) => Tab}
  */
-const withOneTradeOff = pages => {
-  const all = pages.filter(one => one.title === 'Trade-off');
-  if (all.length < 2) return pages;
-  /** @type {Tab} */
-  const merged = { ...all[0], isBare: true,
-    draw: host => drawCards(host.appendChild(element('div', { class: 'pairs' })), all) };
-  return pages.filter(one => all.indexOf(one) < 1).map(one => one === all[0] ? merged : one);
+const chartsTab = ({ title, charts }, scenario) => {
+  const all = cardsOf(charts, scenario), cards = all.filter(one => !one.isBare);
+  /** @param {HTMLElement} host */
+  const draw = host => {
+    for (const one of all) if (one.isBare) one.draw(host);
+    drawCards(all.length > 1 ? host.appendChild(element('div', { class: 'pairs' })) : host, cards);
+  };
+  return { title, group: 'Charts', hint: all[0].hint, isBare: true, draw };
 };
 
 /**
  * The pages of a scenario, in the tabs Answer, Charts, Replay and Details.
  * @param {Scenario} scenario
  */
-const tabsOf = scenario => {
-  const { overview, details, beside, pictures } = scenario;
-  const runs = pictures.filter(one => one.kind === 'software');
-  const sliders = pictures.filter(one => one.kind.endsWith('sliders'));
-  const charts = new Set([...sliders, ...overview?.charts ?? [], ...pictures.filter(one => !runs.includes(one))]);
-  /** @type {(group: string, pages: Tab[]) => Tab[]} */
-  const grouped = (group, pages) => pages.map(tab => ({ ...tab, group }));
-  const tabs = [
-    ...answerTab(scenario), ...grouped('Charts', withOneTradeOff(pagesOf([...charts], scenario))),
-    ...pagesOf(runs, scenario),
-    ...grouped('Details', [...details ? [detailsTab(details)] : [], ...pagesOf(beside ? [beside] : [], scenario)]),
-  ];
-  // Titles identify pages, so make them unique.
-  return tabs.map((tab, i) =>
-    tabs.findIndex(other => other.title === tab.title) === i ? tab : { ...tab, title: `${tab.title} ${i + 1}` });
-};
+const tabsOf = scenario => [
+  answerTab(scenario), ...scenario.pages.map(one => chartsTab(one, scenario)),
+  ...scenario.replay ? [replayTab(scenario.replay, scenario)] : [],
+  ...scenario.details ? [detailsTab(scenario.details, scenario)] : [],
+];
 
 /** The sentence opening for each `Concern` in C#, except `Other`. */
 const findingLeads = ['A check failed in', 'The network had symptoms in',
@@ -102,8 +80,7 @@ const findingsOf = (scenarios, count) => {
 };
 
 /** @param {Scenario} scenario */
-const runsOf = scenario => scenario.pictures.flatMap(one =>
-  one.kind === 'software' ? /** @type {Panel & RunPanel} */ (one).runs : []);
+const runsOf = scenario => scenario.replay?.runs ?? [];
 
 /**
  * The overview of a file: what a check found, and each scenario's answer. Unexpected findings come first, most severe
@@ -119,17 +96,17 @@ const showFile = (scenarios, check) => {
   const count = `${scenarios.length} scenario${scenarios.length === 1 ? '' : 's'}`;
   const [title, ...findings] = news ? [news.textContent ?? ''] : findingsOf(scenarios, count);
   showHeader(title, findings, news ? news.className !== '' : unexpected.length > 0);
-  const none = { ...scenarios[0], pictures: [], descriptions: {}, values: {} };
+  const none = { ...scenarios[0], replay: null, descriptions: {} };
   /** @type {Tab[]} */
   const first = !check || check.numbers.length + check.charts.length === 0 ? [] : [{
     title: 'Overview', hint: '', isBare: true,
     draw: host => {
       const row = element('div', { class: 'charts' });
-      host.append(statsOf(check), row);
-      drawCards(row, pagesOf(check.charts, none));
+      host.append(element('div', { class: 'stats' }, ...check.numbers.map(statOf)), row);
+      drawCards(row, cardsOf(check.charts, none));
     },
   }];
-  showTabs([...first, ...pagesOf(check?.more ?? [], none), {
+  showTabs([...first, ...cardsOf(check?.more ?? [], none), {
     title: 'Scenarios', hint: '', isBare: true,
     draw: host => drawSummaries(host, [...new Set([...changed, ...unexpected, ...scenarios])]),
   }]);

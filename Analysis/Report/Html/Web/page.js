@@ -1,40 +1,31 @@
 'use strict';
 // The page layout: the question, the tabs, and the replay command for a click. Each kind of panel has a
-// function in `kinds`, which returns its pages. All verdicts and sentences come with the data, and are written as text.
+// function in `kinds`, which returns its cards. All verdicts and sentences come with the data, and are written as text.
 
 /**
  * @typedef {{ kind: string }} Panel
  * @typedef {'' | 'good' | 'bad' | 'worse'} ToneClass
- * @typedef {{ title: string, header: string[], rows: string[][], notes: string[] }} Table
  * @typedef {{ scenario: string, data: string }} Block A scenario as deflated JSON in Base64.
  *
  * @typedef {object} Scenario `PageScenario` in C#, plus the reader's selections.
  * @property {string} name
  * @property {string} question
- * @property {{ headline: string, drawbacks: string[], leads: boolean }} [ofSubject] About the set on the cards, if
- *   the answer makes another comparison.
  * @property {AnswerParts} parts
- * @property {string | null} [markdown] The text of "Copy answer".
+ * @property {string} markdown The text of "Copy answer".
  * @property {string[]} codes Those of all problems.
  * @property {string[]} sets
- * @property {number[]} [colours] Those of `sets`.
- * @property {Record<string, string>} [descriptions] By set.
- * @property {Record<string, string>} [values] By set, the values in which the sets differ.
- * @property {Record<string, { whole: string, values: string, factors: string }>} [labels] By swept set.
+ * @property {Record<string, string>} descriptions By set or condition.
  * @property {{ file: string, options: string, seeds?: string }} repeat
- * @property {Panel[]} pictures
- * @property {Panel | null} beside
  * @property {Triage} triage
  * @property {Panel | null} main
- * @property {Overview | null} [overview]
- * @property {Details | null} [details]
- * @property {DivergenceList | null} [divergences]
- * @property {(SetBadge & { set: string })[]} [places]
- * @property {string[]} shown The sets that charts over time draw.
+ * @property {{ title: string, charts: Panel[] }[]} pages Those of the Charts tab.
+ * @property {RunPanel | null} replay
+ * @property {Details | null} details
+ * @property {DivergenceList | null} divergences
  * @property {Record<string, any>} state Selections by panel, kept across data updates. The address has them as JSON.
  * @property {Record<string, any>} [defaults] The state before any selection.
  *
- * @typedef {object} Tab A page of the report.
+ * @typedef {object} Tab A page of the report, or a card on one.
  * @property {string} title
  * @property {string} [group] The title of the tab that it shares with other pages.
  * @property {string} hint
@@ -47,7 +38,6 @@
 
 /** @type {Record<string, (panel: any, scenario: Scenario) => Tab[]>} */
 const kinds = {};
-const mostLanes = 4;
 
 const page = {
   /** @type {Block[]} */ blocks: [],
@@ -120,10 +110,6 @@ const restoreState = (scenario, query) => {
   scenario.state = query ? { ...readChartChoices(scenario.name, query), nodes: earlier.nodes } : earlier;
   page.states.set(scenario.name, scenario.state);
   if (query) readReplayAddress(scenario, query);
-  /** @type {string[]} */
-  const kept = (scenario.state.shown ?? []).filter((/** @type {string} */ set) => scenario.sets.includes(set));
-  const ranked = [...scenario.sets.slice(0, 1), ...(scenario.places ?? []).map(place => place.set), ...scenario.sets];
-  scenario.shown = kept.length > 0 ? kept : [...new Set(ranked)].slice(0, mostLanes);
 };
 
 /** Redraws the selected tab, preserving focus and scroll positions. */
@@ -139,7 +125,6 @@ const redraw = () => {
   picture.replaceChildren();
   if (tab?.isBare) tab.draw(picture);
   else if (tab) drawCards(picture, [tab]);
-  addTableButtons(picture);
   all(scrollers).forEach((one, i) => one.scrollTo(places[i] ?? 0, 0));
   (all('select').find(one => menu && one.ariaLabel === menu) ?? all(stops)[held])?.focus({ preventScroll: true });
   scrollTo(x, y);
@@ -240,7 +225,7 @@ const showScenario = async (name, target) => {
   page.scenarios = scenarios;
   /** @type {HTMLSelectElement} */ (byId('choice')).value = name;
   byId('of-check').hidden = Boolean(block);
-  byId('actions').replaceChildren(...block ? copyAnswerButton(scenarios[0]) : []);
+  byId('actions').replaceChildren(...block ? [copyAnswerButton(scenarios[0])] : []);
   if (target) {
     byId('picture').replaceChildren();
     scrollTo(0, 0);

@@ -140,8 +140,9 @@ const transportOf = (scenario, run, seconds, paint) => {
 /**
  * @param {RunPanel} panel
  * @param {Scenario} scenario
+ * @returns {Tab}
  */
-kinds.software = (panel, scenario) => {
+const replayTab = (panel, scenario) => {
   const state = timelineState(scenario);
 
   /**
@@ -206,6 +207,6 @@ kinds.software = (panel, scenario) => {
     state.isPlaying = false;
   };
 
-  return [{ title: 'Replay', isBare: true, draw, leave, address: () => describeReplay(panel, state),
-    hint: 'Space: play. Page Up, Page Down: chapters. Arrows: time. Click a node for its history.' }];
+  return { title: 'Replay', isBare: true, draw, leave, address: () => describeReplay(panel, state),
+    hint: 'Space: play. Page Up, Page Down: chapters. Arrows: time. Click a node for its history.' };
 };

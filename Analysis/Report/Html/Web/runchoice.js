@@ -1,7 +1,8 @@
 // Which runs and which moment the Replay tab shows: its selectors, the links to it, and the address.
 
 /**
- * @typedef {{ choices: { name: string, values: string[] }[], runs: Run[], isStored?: boolean }} RunPanel
+ * @typedef {{ choices: { name: string, values: string[] }[], runs: Run[], isStored: boolean,
+ *   baselines: Record<string, string> }} RunPanel
  * @typedef {{ scenario?: string | null, set: string, seed: number }} RunKey
  */
 
@@ -29,7 +30,7 @@ const replayOf = (scenario, run) => runsOf(scenario).find(one => one.set === run
  * run's story.
  * @param {Scenario} scenario
  * @param {RunKey} run
- * @param {string | null} event Where it opens, as `KeyCell.Event` in C#; by default at the key chapter.
+ * @param {string | null} event Where it opens, as `Cell.Event` in C#; by default at the key chapter.
  */
 const openRun = (scenario, run, event = null) => {
   const replay = replayOf(scenario, run), moments = replay?.played?.moments ?? {};
@@ -54,18 +55,21 @@ const runButton = (scenario, run, event, content) => button(() => openRun(scenar
   { title: replayOf(scenario, run) ? 'Replay such a run' : 'Show the command that explains such a run' }, ...content);
 
 /**
- * The selected run if the report has it, the other sets' runs of its seed, and the one of them beside it.
+ * The selected run if the report has it, the other sets' runs of its seed, and the one of them beside it: by default
+ * the baseline, or beside the baseline a set that fares otherwise.
  * @param {RunPanel} panel
  * @param {TimelineState} state
  */
-const chosenRuns = ({ runs }, state) => {
+const chosenRuns = ({ runs, baselines }, state) => {
   const ofSet = runs.filter(one => one.set === state.set);
   const run = state.set === undefined ? runs[0]
     : ofSet.find(one => one.seed === state.seed && (one.scenario ?? undefined) === state.scenario);
   const others = runs.filter(one => one !== run && one.seed === run?.seed && one.scenario === run.scenario
     && one.all[0]?.states);
+  const rivals = others.filter(one => baselines[one.set] === run?.set);
   const beside = state.beside === '' ? undefined
-    : others.find(one => one.set === state.beside) ?? others.find(one => one.harm !== run?.harm) ?? others.at(0);
+    : others.find(one => one.set === state.beside) ?? others.find(one => one.set === baselines[run?.set ?? ''])
+      ?? rivals.find(one => one.harm !== run?.harm) ?? rivals.at(0) ?? others.at(0);
   return { run, others, beside, near: run ?? ofSet[0] ?? runs[0] };
 };
 
@@ -113,7 +117,7 @@ const besideSelector = (panel, state) => {
 /** The selections of the Replay tab that its address has, by the way they are read. */
 const replayTexts = /** @type {const} */ (['beside', 'node', 'aside', 'only', 'row']),
   replayNumbers = /** @type {const} */ (['chapter', 'side', 'speed']),
-  replayObjects = /** @type {const} */ (['filter', 'divergence']);
+  replayObjects = /** @type {const} */ (['divergence']);
 
 /**
  * The fields of the Replay tab's address.

@@ -3,7 +3,7 @@
 /**
  * @typedef {{ hasDiverged: boolean, isHalted: boolean, hasIncorrectSeal: boolean, isUnknown: boolean,
  *   hasDivergedOutside: boolean, text: string }} RunOutcome
- * @typedef {{ label: string, scenario: string, set: string, text: string,
+ * @typedef {{ label: string, scenario: string, set: string | null, text: string,
  *   squares: ({ name: string, set: string, seed: number, outcome: RunOutcome } | null)[],
  *   parts: { outcome: RunOutcome, runs: number }[] }} SeedRow
  * @typedef {{ title: string, groups: { title: string, rows: SeedRow[] }[], keys: RunOutcome[],
@@ -72,8 +72,9 @@ kinds.divergencepicture = (panel, scenario) => {
       if (!square) return [];
       const story = `${row.label}, ${square.name}: ${square.outcome.text}`;
       const [x, y] = [left + (i % across) * cell, top + Math.floor(i / across) * cell];
-      return [pressable('square', story, () => openSquare(scenario, { ...square, scenario: row.scenario }, story),
-        outcomeShape(square.outcome, x, y, cell - 2, cell - 2))];
+      const open = () => row.set === null ? tell(`${story}.`, '')
+        : openSquare(scenario, { ...square, scenario: row.scenario }, story);
+      return [pressable('square', story, open, outcomeShape(square.outcome, x, y, cell - 2, cell - 2))];
     }));
   };
 
@@ -109,7 +110,7 @@ kinds.divergencepicture = (panel, scenario) => {
       top += (titleSize + 4) * Math.max(...titles.map(lines => lines.length));
       for (const set of new Set(groups.flatMap(group => group.rows.map(row => row.set)))) {
         const own = groups.map(group => group.rows.find(row => row.set === set)), middle = top + cell / 2 + 3;
-        const name = linesOf(own.find(Boolean)?.label ?? set, labels - gap, size).map(line => line.trimEnd());
+        const name = linesOf(own.find(Boolean)?.label ?? '', labels - gap, size).map(line => line.trimEnd());
         const counts = own.map(row => row && columns > 0 && hasCounts ? linesOf(row.text, column - 4, 12) : []);
         shapes.push(textBlock({ x: labels - gap + 2, y: middle, 'text-anchor': 'end', class: font }, name, 0, size),
           ...own.flatMap((row, i) => !row ? [] : [
@@ -125,7 +126,7 @@ kinds.divergencepicture = (panel, scenario) => {
 
   /**
    * The first layout that fits a height, or else the lowest. Many conditions fit only without their counts, which
-   * Results has too.
+   * the table has too.
    * @param {number} width
    * @param {number} aim The height that leaves the panes their share.
    * @param {number} limit The height beyond which the picture leaves the screen.
@@ -164,17 +165,29 @@ kinds.divergencepicture = (panel, scenario) => {
     return { shapes, height: each * (isStacked ? panel.panes.length : 1) };
   };
 
+  let arePanesWanted = false;
+
   /** @param {HTMLElement} host */
   const draw = host => {
-    const { width, height } = roomIn(host), hasPanes = panel.panes.length > 0, zoom = zoomOf(host, scenario, 'panes');
+    const { width, height } = roomIn(host), zoom = zoomOf(host, scenario, 'panes');
+    // Panes that would push the table off the first screen are drawn on request.
+    const mayScroll = arePanesWanted || isNarrow() || isOnPaper();
+    const hasPanes = panel.panes.length > 0 && (mayScroll || panesIn(width, 0, zoom).height <= height);
+    const request = element('button', { type: 'button' }, 'Show how a node diverged');
+    request.addEventListener('click', () => {
+      arePanesWanted = true;
+      draw(host);
+    });
+    const isOffered = panel.panes.length > 0 && !hasPanes;
     const legend = legendOf(panel.keys.map(outcome =>
       ({ text: outcome.text, symbol: (x, y) => outcomeShape(outcome, x - 7, y - 7, 14, 14) })), width, 14);
-    const limit = height - legend.height - 4 - (hasPanes ? panesIn(width, 0, zoom).height + 4 : 0);
+    const limit = height - legend.height - 4 - (hasPanes ? panesIn(width, 0, zoom).height + 4 : isOffered ? 30 : 0);
     const squares = squaresIn(width, hasPanes ? Math.min(limit, 0.3 * height) : limit, limit);
     const top = squares.height + 4 + legend.height, panes = hasPanes ? panesIn(width, height - top - 4, zoom) : null;
     host.append(fill(chartOf(width, top + (panes ? panes.height + 4 : 0), panel.title), {}, [...squares.shapes,
       fill(legend.group, { transform: `translate(0 ${squares.height + 4})` }, []),
       shape('g', { transform: `translate(0 ${top + 4})` }, ...panes?.shapes ?? [])]));
+    if (isOffered) host.append(request);
   };
 
   return [{ title: 'Runs', heading: panel.title, draw,

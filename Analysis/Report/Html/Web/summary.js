@@ -11,7 +11,7 @@ const summaryFoot = scenario => {
     ...found.length > 0 ? [element('span', { class: 'problems' }, `Problems: ${found.join(', ')}`)] : [],
     ...runsOf(scenario).slice(0, 1).map(run => button(() => openRun(scenario, run),
       { class: 'link to-run', 'aria-label': `Replay of ${scenario.name}` }, 'Replay')),
-    ...copyAnswerButton(scenario),
+    copyAnswerButton(scenario),
   ];
   return element('p', { class: 'note' }, ...parts.flatMap(part => [' · ', part]).slice(1));
 };

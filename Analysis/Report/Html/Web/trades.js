@@ -2,7 +2,7 @@
 
 /**
  * @typedef {{ title: string, across: Facet, up: Facet, points: ChartRow[] }} TradeView
- * @typedef {{ name: string, title: string, series: Series[], views: TradeView[] }} TradeOff
+ * @typedef {{ title: string, views: TradeView[] }} TradeOff
  * @typedef {{ from: number, to: number, y: number }} LabelPlace
  */
 
@@ -37,40 +37,38 @@ kinds.tradeoff = (panel, scenario) => {
   const chosen = scenario.state[`${panel.views[0].up.axis} ${conditions}`] ??= { there: widest };
 
   /** @type {(facet: Facet, from: number, to: number) => Scale} */
-  const scaleFor = (facet, from, to) => (facet.isLog ? logScaleOf : scaleOf)(extentOf(facet), from, to, 0.12);
+  const scaleFor = (facet, from, to) => scaleKindOf(facet)(facet.extent, from, to, 0.12);
 
   /** The pixels of a mark's interval. @type {(mark: Mark, scale: Scale) => number[]} */
-  const endsOf = ({ value, low, high }, scale) =>
-    (low === null && high === null ? [value, value] : [low ?? -Infinity, high ?? Infinity]).map(scale.at);
+  const endsOf = (mark, scale) => mark.low === null && mark.high === null
+    ? [placeOf(mark, scale), placeOf(mark, scale)] : [mark.low ?? -Infinity, mark.high ?? Infinity].map(scale.at);
 
   /** @type {(view: TradeView, x: Scale, y: Scale) => SVGElement[]} */
   const pointsOf = (view, x, y) => {
     const shown = view.points.flatMap((point, set) => {
       const [[across], [up]] = [view.across.rows[set].marks, view.up.rows[set].marks];
-      return across && up ? [{ point, across, up, cx: x.at(across.value), cy: y.at(up.value) }] : [];
+      return across && up ? [{ point, across, up, cx: placeOf(across, x), cy: placeOf(up, y) }] : [];
     });
     const taken = shown.map(({ cx, cy }) => ({ from: cx - 6, to: cx + 6, y: cy }));
     return shown.map(({ point, across, up, cx, cy }) => {
-      const name = (point.problems || toneOf(point.tone) === 'bad' ? '⚠ ' : '') + described(scenario, point.label, 0);
+      const name = point.label;
       const place = freePlace({ cx, cy, wide: widthOf(name, 14, true) }, x, y, taken);
       if (place) taken.push(place);
-      const { colour } = panel.series[across.series], story = [...new Set([across.story, up.story])].join(' ');
-      const command = commandOf({ ...scenario, name: across.scenario ?? up.scenario ?? scenario.name }, up.set ?? '');
+      const mark = { ...up, story: `${across.story} ${up.story}`, isCensored: across.isCensored || up.isCensored };
       const [[from, to], [low, high]] = [endsOf(across, x), endsOf(up, y)];
       const label = !place ? [] : [
         shape('path', { class: 'grid', d: `M${cx} ${cy}L${Math.max(place.from, Math.min(place.to, cx))} ${place.y}` }),
         shape('text', { x: place.from, y: place.y + 5, class: 'name halo' }, name)];
-      return pressable(colourClass(colour), story, () => tell(story, command), ...label,
-        shape('path', { class: 'ring', d: `M${from} ${cy}H${to}M${cx} ${low}V${high}` }),
-        marker(colour, cx, cy, across.isCensored || up.isCensored, 6));
+      return pressable(colourClass(mark.colour), mark.story, () => tellMark(scenario, mark), ...label,
+        shape('path', { class: 'ring', d: `M${from} ${cy}H${to}M${cx} ${low}V${high}` }), ...symbolOf(mark, cx, cy, 6));
     });
   };
 
-  /** The ranks, problems and bounds under all conditions, so that the selector hides none. */
+  /** The problems and bounds under all conditions, so that the selector hides none. */
   const notes = panel.views.flatMap(({ title, points }) => {
-    const remarks = points.map(({ text, badge, problems }) => [text, badge, problems].filter(Boolean).join('; '));
+    const remarks = points.map(({ text, problem }) => [text, problem].filter(Boolean).join('; '));
     return [...new Set(remarks)].filter(Boolean).map(remark => {
-      const names = points.filter((_, i) => remarks[i] === remark).map(one => described(scenario, one.label, 0));
+      const names = points.filter((_, i) => remarks[i] === remark).map(one => one.label);
       return `${names.join(' and ')}${title && ` (${title})`}: ${remark}`;
     });
   });
@@ -81,7 +79,7 @@ kinds.tradeoff = (panel, scenario) => {
       selector('Condition', conditions, chosen.there, at => { chosen.there = at; }));
     const view = panel.views[chosen.there], { across, up } = view, chart = chartOf(width, height, panel.title);
     const marks = [...across.rows, ...up.rows].flatMap(row => row.marks);
-    const legend = legendOf([...bandKeys([across, up]), ...censoredKeys(marks)], width);
+    const legend = legendOf([...bandKeys([across, up]), ...markKeys(marks)], width);
     const x = scaleFor(across, left, width - 14), y = scaleFor(up, height - axisHeight, legend.height + 8);
     chart.dataset.subject = view.title;
     chart.append(legend.group, ...allowedArea(x, y, across.band, up.band),
@@ -91,6 +89,6 @@ kinds.tradeoff = (panel, scenario) => {
 
   // A single condition has no menu that names it.
   const heading = conditions.length === 1 && conditions[0] ? `${panel.title} (${conditions[0]})` : panel.title;
-  return [{ title: panel.name, heading, draw,
+  return [{ title: 'Trade-off', heading, draw,
     hint: 'Click a point for its values and the command that repeats it.' }];
 };

@@ -1,6 +1,7 @@
 using FlowSim.Access;
 using FlowSim.Faults;
 using FlowSim.HotStuff;
+using FlowSim.Scenarios.Reading;
 using FlowSim.Specs;
 
 namespace FlowSim.Scenarios.Format;
@@ -22,6 +23,9 @@ internal sealed class PlannedFacts(Scenario scenario, RunSpec spec, WrittenStudy
     public RunSpec Spec => spec;
 
     public WrittenStudy? Study => study;
+
+    /// <summary>The keys that the file writes for the set, by layer.</summary>
+    public IEnumerable<YamlMapping> WrittenLayers { private get; init; } = [];
 
     public PlannedOperations Operations => field ??= new PlannedOperations(this);
 
@@ -107,6 +111,8 @@ internal sealed class PlannedFacts(Scenario scenario, RunSpec spec, WrittenStudy
 
     /// <summary>Whether any node's pipeline settings may meet a test.</summary>
     public bool AnyNode(Func<PipelineSpec, bool> test) => spec.Pipeline?.HoldsForAnyNode(test) is true;
+
+    public bool IsWritten(string path) => WrittenLayers.Any(keys => KeyPath.Values(keys, path).Any());
 
     public int CountOf(Role role) => spec.Nodes.Count(node => node.Role == role);
 

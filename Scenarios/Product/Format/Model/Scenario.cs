@@ -75,14 +75,11 @@ public sealed record Scenario
     /// <summary>Each set's value of each key in which the sets differ; null if there is no such key.</summary>
     internal Lazy<IReadOnlyDictionary<string, IReadOnlyDictionary<string, string>>?>? DifferingValues { get; init; }
 
-    /// <summary>What the study assumes in this model variant, sentence by sentence; empty without a study.</summary>
-    internal IReadOnlyList<Analysis.Result.AssumptionRow> StudyAssumptionRows { get; init; } = [];
-
     /// <summary>The <c>upgrade-study</c>'s assumptions and schedule, in paragraphs; empty without a study.</summary>
     internal IReadOnlyList<string> StudyAssumptions { get; init; } = [];
 
-    /// <summary>The <see cref="StudyAssumptions"/> that a report lists under Assumptions.</summary>
-    internal IReadOnlyList<string> StudySummary { get; init; } = [];
+    /// <summary>Whether a study has fewer nodes than its profile in a role with quorums.</summary>
+    internal bool IsScaledDown { get; init; }
 
     /// <summary>Whether the scenario has an <c>upgrade-study</c>, also if it is read from a stored plan.</summary>
     internal bool IsStudy { get; init; }

@@ -1,4 +1,3 @@
-using FlowSim.Analysis.Result;
 using FlowSim.Scenarios.Reading;
 using static FlowSim.Analysis.Report.Strings;
 
@@ -7,12 +6,11 @@ namespace FlowSim.Scenarios.Format;
 /// <summary>A node selector in words, such as <c>2 execution nodes of operator a</c>.</summary>
 internal static class SelectorPhrase
 {
-    /// <param name="selectedShare">What its share selects; null to give the share as written.</param>
-    public static string Describe(WrittenSelector selector, NodeShare? selectedShare = null)
+    public static string Describe(WrittenSelector selector)
     {
         string?[] parts =
         [
-            DescribeNodes(selector, selectedShare),
+            DescribeNodes(selector),
             selector.Cluster is { } cluster ? FormattableString.Invariant($"of cluster {cluster}") : null,
             selector.Operator is { } owner ? $"of operator {owner.Text}" : null,
             selector.Region is { } region ? $"in {region.Text}" : null,
@@ -29,14 +27,13 @@ internal static class SelectorPhrase
         return selector.HasSize ? $"(group {group.Text})" : $"of group {group.Text}";
     }
 
-    private static string DescribeNodes(WrittenSelector selector, NodeShare? selectedShare)
+    private static string DescribeNodes(WrittenSelector selector)
     {
         bool isJustNames = selector is { Names: not null, Role: null, IsDrawn: false };
         if (isJustNames) return Listed(selector.Names!);
         string node = selector.Role is { } role ? $"{NameOf(role)} node" : "node";
         string among = selector.Names is { } names ? $" among {Listed(names)}" : "";
         if (selector.Count is { } count) return Count((int)count, node) + among;
-        if (selectedShare is not null) return selectedShare.Text($"{node}s") + among;
         string shareOf = selector.SharePerMillion is { } share ? $"{Scalars.Percent.TextOf(share)} of " : "";
         return $"{shareOf}the {node}s{among}";
     }

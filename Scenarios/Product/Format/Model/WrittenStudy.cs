@@ -164,6 +164,9 @@ internal sealed record StudyRollout(
     IReadOnlyList<long> CumulativeShares, (SimDuration Time, SourcePosition At)? Over,
     bool CrossesSwitchover, long? MaxOffline, long MissedWaveChance)
 {
+    /// <summary>The share of a role that the rollout may take offline, written or not.</summary>
+    public long OfflineShare => MaxOffline ?? StudyRolloutFormat.DefaultMaxOffline;
+
     /// <summary>How long before activation the new image is on every disk; null if it comes with the restart.</summary>
     public SimDuration? StagedFor { get; init; }
 

@@ -36,19 +36,6 @@ internal sealed class PerSet<T>(IReadOnlyList<T> items, Func<T, string> setOf)
     public string? Time(Func<T, SimDuration?> valueOf) =>
         Number(item => valueOf(item)?.Nanoseconds, time => StudyText.Interval(new SimDuration(time)));
 
-    /// <summary>Words a range of times like <see cref="Text"/>. Many ranges give the one that covers them
-    /// all.</summary>
-    public string? Range(Func<T, SimDuration> shortest, Func<T, SimDuration> longest)
-    {
-        if (items.Count == 0) return null;
-        string[] ranges = [.. items.Select(item => Between(shortest(item), longest(item)))];
-        bool areFew = ranges.Distinct().Count() <= MaxValues;
-        return Phrase(ranges, areFew ? Alternatives.Format(ranges) : Between(items.Min(shortest), items.Max(longest)));
-
-        static string Between(SimDuration from, SimDuration to) =>
-            from == to ? StudyText.Interval(to) : $"{StudyText.Interval(from)} to {StudyText.Interval(to)}";
-    }
-
     /// <summary>Words the values with their sets, or as <paramref name="withoutSetNames"/> if naming the sets would be
     /// too long.</summary>
     private string? Phrase(string?[] values, string withoutSetNames)

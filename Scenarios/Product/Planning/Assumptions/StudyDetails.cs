@@ -185,7 +185,8 @@ internal static class StudyDetails
         string clusters = count < network.ClustersInProfile
             ? FormattableString.Invariant($", and {count} of {network.ClustersInProfile} clusters")
             : "";
-        yield return $"Reduced network: {string.Join(", ", reducedCounts)} nodes{clusters}.";
+        yield return $"Reduced network: {string.Join(", ", reducedCounts)} nodes{clusters}. That is too small to "
+            + "judge quorum loss, DKG failure, halt times or lost transactions.";
     }
 
     private static IEnumerable<string> DescribeClock(UncompressedStudy uncompressed)

@@ -1,5 +1,6 @@
 using FlowSim.Scenarios.Format;
 using FlowSim.Scenarios.Reading;
+using FlowSim.Specs;
 
 namespace FlowSim.Scenarios.Planning;
 
@@ -17,11 +18,17 @@ internal sealed class LayeredRun(Scenario scenario, ParameterSet set,
 
     public IReadOnlyList<KeyLayer> Layers => layers;
 
-    private PlannedFacts Facts => field ??= new PlannedFacts(scenario.WithSet(set),
-        Plan.CreateSpecForAnySeed(scenario, set),
-        scenario.Inputs!.Text is { Study: not null } text && writtenSet is not null
-            ? StudyFormat.Key.Read(Overrides.MergedStudy(text, writtenSet, scenario.VariantLayers.Above))
-            : null);
+    private PlannedFacts Facts => field ??= FactsOf(Plan.CreateSpecForAnySeed(scenario, set));
+
+    private Scenario Effective => field ??= scenario.WithSet(set);
+
+    private WrittenStudy? Study => field ??= scenario.Inputs!.Text is { Study: not null } text && writtenSet is not null
+        ? StudyFormat.Key.Read(Overrides.MergedStudy(text, writtenSet, scenario.VariantLayers.Above))
+        : null;
+
+    /// <summary>What can happen in one of these runs.</summary>
+    public PlannedFacts FactsOf(RunSpec spec) =>
+        new(Effective, spec, Study) { WrittenLayers = layers.Select(layer => layer.Keys) };
 
     /// <summary>The runs of a scenario's sets.</summary>
     /// <param name="scenarioLayer">The scenario's own layer.</param>

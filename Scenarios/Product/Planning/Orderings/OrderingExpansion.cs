@@ -73,14 +73,6 @@ internal static class OrderingExpansion
             {
                 Descriptions = SetFormat.Descriptions(arms.Select(arm => (arm.Name, arm.Set))),
                 OrderingArms = [.. arms.Select(arm => arm.Arm)],
-                Assumptions =
-                [
-                    new("release", "The release changes the result of every chunk."), StudyAssumptions.NoBug,
-                    new("nodes", "Each ordering tests one event of one node."),
-                    .. OperatorAssumptions
-                        .DescribeTimesAndLedger("orderings", Invariant($"{OrderingGrid.SwapDelaySeconds} s"),
-                        Invariant($"{OrderingGrid.DowntimeSeconds} s")).WithLabel("operators"),
-                ],
             },
         };
 

@@ -13,6 +13,9 @@ namespace FlowSim.Scenarios.Planning;
 /// compared only at the same level. Otherwise all cells are ranked.</remarks>
 internal static class SweepRules
 {
+    /// <summary>Of two cells, the first is the baseline, as it is of any two sets.</summary>
+    private const int MinRankedCells = 3;
+
     /// <summary>The set that the others are compared with. A sweep's first cell may be a mere corner of its grid, so a
     /// ranking of cells starts from the one with the scenario's own values.</summary>
     public static string BaselineOf(Scenario scenario)
@@ -25,7 +28,7 @@ internal static class SweepRules
         if (!scenario.ComparesSets || scenario.IsArmStudy || scenario.Criteria.VariesNodeCounts) return false;
         bool hasOnlyCells = scenario.Sets is [{ SweptLevels: not [] }, ..];
         bool asksForVerdict = scenario.Criteria.Decides.Count + scenario.Limits.Count > 0;
-        return hasOnlyCells && scenario.Sets.Count >= LowestCell.MinCells && asksForVerdict
+        return hasOnlyCells && scenario.Sets.Count >= MinRankedCells && asksForVerdict
             && CurveAxisOf(scenario) is null;
     }
 

@@ -11,7 +11,6 @@ namespace FlowSim.Scenarios.Planning;
 internal sealed class RoleWaves
 {
     private const long Million = StudyFormat.OneInMillionths;
-    private const long DefaultMaxOffline = Million / 4;
 
     /// <summary>The time allowed for a restarted node to learn how far behind it is.</summary>
     public static readonly SimDuration SynchronizationTime = SimDuration.FromSeconds(10);
@@ -46,9 +45,7 @@ internal sealed class RoleWaves
         // Convert 'max-offline': in a study it is a share of the initial members' weight, but in a rollout the total
         // weight also includes joining nodes.
         heaviestNodeWeight = nodes.Max(node => (long)node.Weight);
-        long allowedWeight =
-            (long)((Int128)nodes.Sum(node => (long)node.Weight) * (rollout.MaxOffline ?? DefaultMaxOffline)
-            / Million);
+        long allowedWeight = (long)((Int128)nodes.Sum(node => (long)node.Weight) * rollout.OfflineShare / Million);
         maxOfflineWeight = long.Max(allowedWeight, heaviestNodeWeight);
         totalWeight = network.Nodes.Where(node => node.Role == role).Sum(node => (long)node.Weight);
         long maxNodesOffline = maxOfflineWeight / heaviestNodeWeight;

@@ -198,13 +198,4 @@ internal static class StudyOutages
             _ => $"every {node}",
         };
     }
-
-    /// <summary>Says with which image a node returns from an outage; null if <c>returns-with</c> does not decide
-    /// that.</summary>
-    public static string? DescribeReturnImage(WrittenStudy study)
-    {
-        if (!study.UsesReturnsWith) return null;
-        if (study.Restarts!.ReturnsWithNewImage) return "with the new image";
-        return study.Rollout.StagedFor is null ? "with the old image" : "with the staged image";
-    }
 }

@@ -1,4 +1,3 @@
-using FlowSim.Analysis.Result;
 using FlowSim.Scenarios.Format;
 using FlowSim.Scenarios.Reading;
 
@@ -52,13 +51,11 @@ internal static class StudySporks
         return (plan with { Rollouts = [] }).With("mistakes", actions);
     }
 
-    /// <summary>The sentences on the spork for the report's list of assumptions; empty without a spork.</summary>
-    public static IEnumerable<AssumptionRow> Assumptions(PerSet<StudyVariant> all)
+    /// <summary>What a spork assumes; empty without a spork.</summary>
+    public static IEnumerable<string> Assumptions(IEnumerable<StudyVariant> variants)
     {
-        if (all.Time(variant => variant.Study.HasSpork ? variant.Study.SporkPreparation : null) is not { } time)
-            yield break;
-        yield return $"All nodes stop at the activation, and the new root snapshot is ready after {time}."
-            .RestatingKeys($"{StudyFormat.Key.Key}.{SporkFormat.InStudy.Key}");
+        if (!variants.Any(variant => variant.Study.HasSpork)) yield break;
+        yield return "In a spork, all nodes stop at the activation.";
         yield return "Every node starts the new software from the spork's root, and clients keep sending.";
         yield return "All runs last longer by the wait for the snapshot, which the observed period leaves out.";
     }

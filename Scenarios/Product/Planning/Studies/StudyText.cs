@@ -1,4 +1,3 @@
-using FlowSim.Analysis.Report;
 using FlowSim.Scenarios.Format;
 using FlowSim.Scenarios.Reading;
 using FlowSim.Upgrades;
@@ -11,19 +10,9 @@ internal static class StudyText
     /// <summary>A duration as users write it: <c>30m</c>, <c>5m24s</c>.</summary>
     public static string Format(SimDuration time) => Scalars.DropZeroUnits(GoDuration.Format(time));
 
-    /// <summary>A time as reports print it: <c>716 s</c>, <c>26.5 h</c>.</summary>
-    public static string Span(SimDuration time) => time < CompressionText.HoursFrom
-        ? FormattableString.Invariant($"{time.TotalSeconds:0.###} s")
-        : CompressionText.Time(SimTime.Zero + time);
+    public static string Span(SimDuration time) => DurationWords.Span(time);
 
-    /// <summary>Formats a duration in the largest unit that needs no fraction.</summary>
-    public static string Interval(SimDuration time) => time.TotalSeconds switch
-    {
-        > 86_400 and var seconds when seconds % 86_400 == 0 => FormattableString.Invariant($"{seconds / 86_400} d"),
-        > 0 and var seconds when seconds % 3_600 == 0 => FormattableString.Invariant($"{seconds / 3_600} h"),
-        > 0 and var seconds when seconds % 60 == 0 => FormattableString.Invariant($"{seconds / 60} min"),
-        _ => Span(time),
-    };
+    public static string Interval(SimDuration time) => DurationWords.Interval(time);
 
     /// <summary>Describes a drain, in which execution nodes wait for the verification nodes to upgrade, and its
     /// mishaps.</summary>

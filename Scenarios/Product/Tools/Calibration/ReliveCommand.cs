@@ -6,7 +6,6 @@ using FlowSim.Analysis.Report.Html;
 using FlowSim.Analysis.Result;
 using FlowSim.Scenarios.Evaluation;
 using FlowSim.Scenarios.Format;
-using FlowSim.Scenarios.Output;
 using FlowSim.Scenarios.Planning;
 using FlowSim.Scenarios.Reading;
 using FlowSim.Scenarios.Records;
@@ -84,10 +83,9 @@ internal sealed class ReliveCommand(IReadOnlyList<string> files, (string Name, I
             ComposedAnswer composed =
                 ResultText.Of(flags is null ? commonResult : outcome.Result, batch.Terminal.Context);
             if (flags is not null) effectOfFlags = [composed.Answer, .. composed.Details, .. composed.Drawbacks];
-            AnswerParts answer = text.AddTo(composed.Parts, runs);
-            string details = $"{CommandHint.Executable} run {CommandHint.Arguments(options)} --details";
+            AnswerParts answer = text.AddTo(Composer.PartsOf(composed), runs);
             output.Write("\n");
-            batch.Terminal.Print(commonResult, answer with { Next = [.. answer.Next, new("details", details)] });
+            batch.Terminal.Print(commonResult, ScreenFit.Fit(answer, story: null));
             batch.Page.Add(outcome);
         }
 

@@ -96,26 +96,27 @@ internal sealed class ReliveText(IReadOnlyList<Header> blocks, double? totalSeco
         return new Sheet(title, Summary, [.. parts], [$"Simulated with {Build.Name}.", .. notes]);
     }
 
-    /// <summary>Opens an answer with whether the simulation matches, and adds the compared values to its Results.
-    /// </summary>
+    /// <summary>Opens an answer with whether the simulation matches, and its table with the compared values.</summary>
+    /// <param name="answer">With its whole table.</param>
     public AnswerParts AddTo(AnswerParts answer, IReadOnlyList<Measurement> runs)
     {
-        KeyTable table = answer.Results ?? new KeyTable("", [], [], []);
+        Table table = answer.Table ?? new("", [.. SetsOf(runs).Select(set => new Column(set) { Set = set })], []);
         string[] match = AnswerLines.Split(DescribeMatch(runs));
+        IEnumerable<Row> compared = ComparedMetrics.Select(metric => new Row(metric.Metric.Name,
+            $"{metric.Name} (range of the runs)", RowKind.Asked,
+            [new(metric.RecordedText), .. table.Columns.Select(column => column.IsControl ? Cell.Empty
+                : new Cell(FormatRange(ValuesOf(metric.Metric, runs, column.Set), metric.Format)))]));
         return answer with
         {
             Answer = [.. match, .. answer.Answer],
             ClosingLines = [match[0], .. answer.ClosingLines],
-            Results = table with { Blocks = [.. table.Blocks, .. ComparedMetrics.Select(BlockOf)] },
+            Table = table with
+            {
+                Columns = [new("recorded"), .. table.Columns.Select(column =>
+                    column.Heading is "" ? column with { Heading = "simulated" } : column)],
+                Rows = [.. compared, .. table.Rows.Select(row => row with { Cells = [Cell.Empty, .. row.Cells] })],
+            },
         };
-
-        ResultBlock BlockOf(RecordedMetric compared)
-        {
-            IEnumerable<BlockRow> simulated = SetsOf(runs)
-                .Select(set => new BlockRow(set, FormatRange(ValuesOf(compared.Metric, runs, set), compared.Format)));
-            BlockRow[] rows = [new("recorded", compared.RecordedText), .. simulated];
-            return new ResultBlock($"{compared.Name} (whole period)", "range of the runs", Level: "", rows, Notes: []);
-        }
     }
 
     private string DescribeMatch(IReadOnlyList<Measurement> runs)

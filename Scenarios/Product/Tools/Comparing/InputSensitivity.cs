@@ -83,7 +83,7 @@ internal sealed class InputSensitivity
     {
         Scenario = scenario.Name,
         Question = scenario.Question,
-        AssumptionRows = ScenarioAssumptions.List(scenario, conditions: [], release: []),
+        AssumedValues = AssumedValues.In(Plan.OnePerSet(scenario)),
         Nodes = scenario.Nodes.Count,
         Seeds = 0,
         Runs = 0,

@@ -27,7 +27,7 @@ internal sealed record LiveScreen(ScenarioResult Result, PageBlock[] Blocks, int
     /// <summary>What all tabs compare the sets with; null without a comparison.</summary>
     public string? BaselineName { get; } = Result is { Sets.Count: > 1, Map: null, RareCause: null }
         && Result.Estimates.Any(estimate => estimate.VersusBaseline is not null)
-            ? ResultBlocks.NameBaseline(new ArmLabels(Result).Labelled())
+            ? AnswerTable.Build(Result)?.Baseline
             : null;
 }
 
@@ -182,7 +182,7 @@ internal sealed class LiveStudy(LiveScenario scenario, LiveDraft draft, MemoryRu
             ? CommandHint.CreatePageCommand(options)
             : new PageCommand(Quote.Argument(scenario.FileName), ""))
         {
-            // Show the edited set's numbers, even if another set is better.
+            // Tell what the edit did, even if another set is better.
             Subject = scenario.ShownSetName(draft),
             Unedited = scenario.UneditedSetName(draft),
             FreshSeeds = draft.Confirmation?.SeedRange,

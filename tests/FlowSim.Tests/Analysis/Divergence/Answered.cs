@@ -9,12 +9,11 @@ internal sealed record Answered(ScenarioResult Result, string Output)
     /// <summary>The output with its wrapped lines joined.</summary>
     public string Text => string.Join(' ', Output.Split([' ', '\n'], StringSplitOptions.RemoveEmptyEntries));
 
-    /// <summary>Results. If the outcomes replace it, it is that of a file which names the study's metrics.</summary>
-    public KeyTable Table =>
-        Parts.Results ?? ResultText.Of(Result with { HasStudyDefaults = false }, new AnswerContext()).Parts.Results!;
+    /// <summary>The whole table, as for a file that names the study's metrics.</summary>
+    public Table Table => AnswerTable.Build(Result with { HasStudyDefaults = false })!;
 
-    /// <summary>The metrics of the blocks of Results.</summary>
-    public string[] Metrics => Answers.ShownParts.Metrics(Table.Blocks);
+    /// <summary>The metrics of its rows, without those that only the details have.</summary>
+    public string[] Metrics => Answers.ShownParts.Metrics(Table);
 
     public AnswerDetails Details => ResultText.Of(Result, new AnswerContext()).DetailParts;
 

@@ -1,4 +1,3 @@
-using System.Text.Json;
 using System.Text.RegularExpressions;
 using FlowSim.Tests.Scenarios;
 
@@ -11,6 +10,7 @@ public sealed class DivergenceOutputTests
     private static readonly string[] Strategies = ["hcu", "protocol-version", "rolling"];
 
     private Tiny tiny = null!;
+    private ScenarioResult result = null!;
     private int code;
     private string output = "";
     private Dictionary<string, string>[] cases = [];
@@ -23,6 +23,7 @@ public sealed class DivergenceOutputTests
             "      cases: [ { name: all }, { name: restarted, class: restarted-unchanged } ]\n      strategies:\n")));
         (code, output, string error) = tiny.Run("--figures");
         Assert.That(tiny.Derived, Does.Exist, error);
+        result = tiny.LastResult!;
         cases = Rows("divergence-cases.csv");
     }
 
@@ -30,29 +31,25 @@ public sealed class DivergenceOutputTests
     public void Clean() => tiny.Dispose();
 
     [Test]
-    public void A_recount_of_the_cases_equals_the_printed_table_and_the_rates_file()
+    public void A_recount_of_the_cases_equals_the_table_and_the_rates_file()
     {
-        // The table is too wide for one block, so the second has the last strategy.
-        string[][] blocks = [.. output.Split("\nexecution nodes\n").Skip(1)
-            .Select(block => block.Split('\n').TakeWhile(line => !line.Contains("distinct nodes")).ToArray())];
-        IEnumerable<string> table = blocks[0].Zip(blocks[1],
-            (left, right) => left + Regex.Match(right, @" {2,}(≥ )?(\d+/|-|see).*").Value);
-        string[] kinds = [];
+        IReadOnlyList<string>[] table = [.. DivergenceTable.Build(result.Divergence!).Rows
+            .TakeWhile(row => row[0] is not "execution nodes: distinct nodes")];
         List<string> shown = [];
-        foreach (string line in table)
+        foreach (IReadOnlyList<string> line in table)
         {
-            string[] cells = Regex.Split(line.Trim(), @" {2,}(?:≥ )?(?=\d+/|-|see)");
-            bool isGroup = line.StartsWith("    ", StringComparison.Ordinal);
-            if (!isGroup) shown.AddRange(kinds = [.. cells[0].Split(", ").Select(kind => kind.Replace(' ', '-'))]);
-            if (cells[0] is "others") continue;
-            Assert.That(cells.Skip(1).Select(cell => cell.Split(' ')[0]), Is.EqualTo(Strategies.Select(strategy =>
-                kinds is ["old-version"] && strategy is not "rolling" ? "see"
-                : Recount(strategy, "execution", kinds, isGroup ? cells[0] : null) is var count and not "0/0" ? count
-                : "-")), line);
+            string[] label = line[0].Split(": ");
+            string[] kinds = [.. label[1].Split(", ").Select(kind => kind.Replace(' ', '-'))];
+            string? group = label.ElementAtOrDefault(2);
+            shown.AddRange(kinds);
+            if (group is "others") continue;
+            Assert.That(line.Skip(1).Select(cell => Regex.Match(cell, @"\d+/\d+|-|see").Value),
+                Is.EqualTo(Strategies.Select(strategy => kinds is ["old-version"] && strategy is not "rolling" ? "see"
+                    : Recount(strategy, "execution", kinds, group) is var count and not "0/0" ? count : "-")), line[0]);
         }
 
         Assert.That(shown, Is.SupersetOf((string[])["upgrade", "restart", "restore", "join"]));
-        Assert.That(table, Has.Some.StartWith("    new image, old state"));
+        Assert.That(table.Select(line => line[0]), Has.Some.EndsWith(": new image, old state"));
         Dictionary<string, string>[] rates = [.. Rows("divergence-rates.csv").Where(row => row["measure"] is "cases")];
         Assert.That(rates.Select(row => $"{row["events"]}/{row["total"]}"),
             Is.Not.Empty.And.EqualTo(rates.Select(row => Recount(row["label"], row["role"], [row["kind"]]))));
@@ -86,10 +83,7 @@ public sealed class DivergenceOutputTests
         int stopped = runs.Count(row => row["execution-forks [nodes]"].TrimStart('>', '=') is not "0");
         Assert.That(stopped, Is.Positive, "choose seeds with an execution fork");
         Assert.That(code, Is.Zero);
-        JsonElement problems = tiny.Html().GetProperty("parts").GetProperty("problems");
-        string[] halts = [.. problems.All("columns").Select(column =>
-            column.Text("heading")!.StartsWith("rolling", StringComparison.Ordinal) ? $"{stopped}" : "0")];
-        Assert.That(CountsOf(problems, "halt"), Is.EqualTo(halts));
+        Assert.That(tiny.PartsShown().AffectedBy("halt"), Is.EqualTo((string[])[$"rolling: {stopped}"]));
         foreach (string text in (string[])[output, Text("divergence.md"), Text("grid.md")])
             Assert.That(text, Does.Match($@"\[halt\\?\]([ |]|0 of 3)+{stopped} of 3"));
         int halted = runs.Count(row => row["finality-lost [s]"].StartsWith('>')
@@ -97,15 +91,16 @@ public sealed class DivergenceOutputTests
         Assert.That(Rows("divergence-rates.csv").Where(row => row["measure"] is "runs-halted")
             .Select(row => int.Parse(row["events"], CultureInfo.InvariantCulture)), Is.EqualTo([0, 0, halted]));
         Assert.That(new Generated.ExportedFigure(Text("divergence.svg")).Text,
-            Does.Match(FormattableString.Invariant($@"rolling ⚠ [^⚠]*halts {halted}/3")));
+            Does.Match(FormattableString.Invariant($"⚠ finalization halted: {halted} of 3")));
     }
 
     [Test]
     public void Cases_that_share_their_runs_have_the_same_divergences()
     {
-        JsonElement problems = tiny.Html().GetProperty("parts").GetProperty("problems");
-        Assert.That(CountsOf(problems, "divergence"),
-            Is.EqualTo(problems.All("columns").Select(column => $"{Diverged(column.Text("heading")!.Split('+')[0])}")));
+        string[] counts = [.. Strategies.Select(strategy => $"{Diverged(strategy)} of 3")];
+        Assert.That(result.Screen().RowOf("divergence").Texts(), Is.EqualTo(counts));
+        Assert.That(CellsIn("grid.md", "divergence"), Is.EqualTo(counts));
+        Assert.That(CellsIn("divergence.md", "divergence"), Is.EqualTo(counts));
 
         int Diverged(string strategy) => cases.Where(row => IsOf(row, strategy) && row["diverged"] is "1")
             .DistinctBy(row => row["seed"]).Count();
@@ -165,7 +160,7 @@ public sealed class DivergenceOutputTests
         var answer = Answered.Of(conditions);
         Assert.That(answer.Result.Findings.Where(finding => finding.Code is "divergence")
             .Select(finding => (finding.Scope.Condition, finding.Evidence.Runs)), Is.EqualTo([("crashy", 2)]));
-        Assert.That(answer.Parts.Answer, Has.Some.Match("^Nodes diverged in 2 of 2 runs .* under condition 'crashy'"));
+        Assert.That(answer.Parts.Answer, Has.Some.Match("^Nodes diverged in 2 of 2 runs under condition 'crashy'"));
         Assert.That(File.ReadLines(Path.Combine(conditions.Derived, "divergence-cases.csv")),
             Has.Exactly(2).Match("^tiny@crashy,base,.*,restart,.*,diverged,"));
     }
@@ -175,9 +170,10 @@ public sealed class DivergenceOutputTests
         () => Written.Load(UpgradeTexts.Restored.But(("at: 110s", "at: 100s..200s"))),
         Throws.TypeOf<ScenarioException>().With.Message.Contains("'restores: { every:"));
 
-    private static IEnumerable<string?> CountsOf(JsonElement problems, string finding) => problems.All("rows")
-        .Single(row => row.Text("label")!.EndsWith($"[{finding}]", StringComparison.Ordinal))
-        .All("cells").Select(cell => cell.Text("text")!.Split(" of ")[0]);
+    /// <summary>The cells of a finding's row in the whole table of a Markdown file.</summary>
+    private string[] CellsIn(string file, string finding) =>
+        [.. Text(file).Split('\n').First(line => line.StartsWith('|') && line.Contains($"[{finding}]"))
+            .Split('|')[2..^1].Select(cell => cell.Trim())];
 
     private static bool IsOf(Dictionary<string, string> row, string strategy) =>
         row["set"].StartsWith(strategy + "+", StringComparison.Ordinal);

@@ -84,7 +84,8 @@ public sealed class DivergenceRateTests
         RoleDivergence executors = result.Arms[0].Find(Role.Execution)!;
         Assert.That((executors.Nodes.Events, executors.Exposed.Events), Is.EqualTo((0, 2)));
         Assert.That(UpgradeDetector.CountExposedButUndiverged(result.Arms[0]), Is.EqualTo(isNamed ? 2 : 0));
-        Assert.That(DivergenceText.Answer(result).Contains("ran the wrong"), Is.EqualTo(isNamed));
+        Table? screen = UpgradeEvidence.Of(result, isShort: true).Parts.Table;
+        Assert.That(screen?.Rows.Any(row => row.Code is "wrong-rules") is true, Is.EqualTo(isNamed));
     }
 
     [Test]

@@ -61,12 +61,12 @@ public sealed class ExposureTests
             Is.EqualTo((string[])["restores", "joins", "other starts"]));
         Assert.That(kinds.Rows.Skip(1).Sum(row => double.Parse(row[1].TrimStart('≥'),
             CultureInfo.InvariantCulture)), Is.EqualTo(diverged / 4.0).Within(0.11), "the rows add up");
-        Assert.That(answer.Table.Blocks.RowsOf(ExposureMetrics.Risk.Metric.Name)[0].Value,
+        Assert.That(answer.Table.RowOf(ExposureMetrics.Risk.Metric.Name).Cells[0].Text,
             Does.Contain(RichText.Say($"{risk * exposed.Length:0} of {exposed.Length}").Text));
         Assert.That(answer.Text, Does.Not.Contain("rejoin"));
         Assert.That(File.ReadAllText(Path.Combine(tiny.Derived, "risk-per-start.svg")),
             Does.Contain("formula").And.Contain("1 min").And.Contain("1 d"));
-        Assert.That(tiny.Html().GetProperty("overview").All("charts").Select(chart => chart.Text("kind")),
+        Assert.That(tiny.Html().All("pages")[^1].All("charts").Select(chart => chart.Text("kind")),
             Does.Contain("riskchart"));
 
         CsvRow Row(MetricDefinition metric) => estimates.Single(row => row.Has("metric", metric.Name));
@@ -92,9 +92,10 @@ public sealed class ExposureTests
     public void A_zero_without_an_exposed_start_has_no_risk_and_is_explained()
     {
         var answer = Answered.Of(Answered.Case("swap-delay-default"), "--seeds", "2");
-        Assert.That(answer.Metrics,
-            Does.Contain(ExposureMetrics.ExposedStarts.Name).And.Not.Contain(ExposureMetrics.Risk.Metric.Name));
-        Assert.That(answer.Text, Does.Contain("No start was exposed").And.Contain("outlasts the backups' age"));
+        Assert.That(answer.Table.RowOf(ExposureMetrics.ExposedStarts.Name).Cells[0].Text, Is.EqualTo("0"));
+        Assert.That(answer.Table.Rows.Select(row => row.Code), Has.None.EqualTo(ExposureMetrics.Risk.Metric.Name));
+        Assert.That(answer.Text, Does.Contain("No start was exposed"));
+        Assert.That(DetailsOf(answer), Does.Contain("outlasts the backups' age"));
         Assert.That(RiskCurve.Compute(answer.Result.Divergence!), Is.Empty);
     }
 
@@ -103,16 +104,16 @@ public sealed class ExposureTests
     [TestCase("rolling", "chunks-affected: 0%, bug: { chunks-affected: 2%, when: cold, memory: 20 }", "with a bug",
         true)]
     [Long]
-    public void Where_exposure_never_ends_the_answer_names_the_period(
+    public void Where_exposure_never_ends_the_screen_names_the_period(
         string strategy, string change, string cause, bool hasRisk)
     {
         var answer = Answered.Of(Network + $$"""
                 upgrade-study: { strategies: [{{strategy}}], change: { {{change}} }, rollout: { over: 90s } }
             """, "--seeds", "2");
         string period = PeriodText.Length(answer.Result.Divergence!);
-        Assert.That(answer.Result.Answer, Does.Contain($"on average over {period}"));
+        Assert.That(answer.Text, Does.Contain("execution nodes on average").And.Contain($"observed for {period}"));
         Assert.That(answer.Table.Caption, Does.EndWith($"observed for {period}"));
-        Assert.That(PeriodOf(answer), Does.Contain(cause).IgnoreCase.And.Contain(period));
+        Assert.That(DetailsOf(answer), Does.Contain(cause).IgnoreCase.And.Contain(period));
         ArmExposure exposure = answer.Arm(strategy).Exposure!;
         Assert.That((exposure.StartsPerUpgrade, exposure.Risk is not null), Is.EqualTo(((Estimate?)null, hasRisk)));
     }
@@ -123,7 +124,7 @@ public sealed class ExposureTests
         var answer = Answered.Of(Repository.Text("scenarios.yaml"), "--scenario", "joiner-memory-only", "--seeds", "2");
         Assert.That(answer.Arm("base").Exposure,
             Has.Property("HasOutdatedNodes").True.And.Property("IsExposureTimesRisk").False);
-        Assert.That(PeriodOf(answer), Does.Contain("outdated nodes"));
+        Assert.That(DetailsOf(answer), Does.Contain("outdated nodes"));
         Assert.That(answer.Text, Does.Not.Contain("risk per"));
     }
 
@@ -132,7 +133,7 @@ public sealed class ExposureTests
     {
         using Tiny tiny = new(Restores.Replace("2%", "0.01%") + "      outdated: { execution: 1 }\n");
         var answer = Answered.Of(tiny, "--seeds", "2");
-        Assert.That(PeriodOf(answer), Does.Contain("outdated nodes"));
+        Assert.That(DetailsOf(answer), Does.Contain("outdated nodes"));
         Assert.That(answer.Text, Does.Not.Contain("exposed start"));
         Assert.That(CsvRow.Read(tiny.Derived, EstimatesCsv.File).Select(row => row["metric"]),
             Does.Contain(ExposureMetrics.DivergedPerUpgrade.Name).And.Not.Contain(ExposureMetrics.ExposedStarts.Name)
@@ -180,7 +181,7 @@ public sealed class ExposureTests
     {
         var answer = Answered.Of(Restores.But(("execution: 7", "execution: 4")) + "      observe: 30s\n",
             "--seeds", "2");
-        Assert.That(answer.Text, Does.Contain("a longer 'divergence-window' counts them"));
+        Assert.That(DetailsOf(answer), Does.Contain("a longer 'divergence-window' counts them"));
         Assert.That(answer.Table.Caption, Does.Contain("observed for "));
     }
 
@@ -188,7 +189,7 @@ public sealed class ExposureTests
     public void No_longer_window_is_advised_for_backups_that_are_older_than_the_runs()
     {
         string text = Restores.But(("every: 5m, backup-age: 90s", "every: 30m, backup-age: 1d"), ("0.5 }", "0 }"));
-        Assert.That(Answered.Of(text, "--seeds", "2").Text,
+        Assert.That(DetailsOf(Answered.Of(text, "--seeds", "2")),
             Does.Contain("The backups are older than the runs").And.Not.Contain("a longer 'divergence-window'"));
     }
 
@@ -196,7 +197,10 @@ public sealed class ExposureTests
     public void The_figures_are_swept_and_keep_their_values_when_they_decide_limit_and_are_checked()
     {
         using Tiny tiny = new(Restores + "    sweep: { backup-age: [1m, 2m] }\n");
-        Assert.That(Answered.Of(tiny).Text, Does.Contain("Exposed starts").And.Not.Contain("rejoin"));
+        var swept = Answered.Of(tiny);
+        Assert.That(swept.Result.Whole().RowOf(ExposureMetrics.ExposedStarts.Name).Cells.Select(cell => cell.Value),
+            Has.Exactly(2).Not.Null);
+        Assert.That(swept.Result.Answer, Does.Contain("exposed start").And.Not.Contain("rejoin"));
         string[] unnamed = Rows();
         Assert.That(unnamed, Has.Length.EqualTo(6));
         File.AppendAllText(tiny.Scenario, """
@@ -208,7 +212,8 @@ public sealed class ExposureTests
         Assert.That(named.Result.Limits.Select(limit => limit.State), Has.Some.EqualTo(LimitState.Broken));
         Assert.That(named.Result.Contrasts.Select(contrast => contrast.Metric),
             Does.Contain(ExposureMetrics.DivergedPerUpgrade.Name));
-        Assert.That(File.ReadAllText(Path.Combine(tiny.Derived, "sweep.svg")), Does.Contain("Risk per exposed start"));
+        Assert.That(File.ReadAllText(Path.Combine(tiny.Derived, "sweep.svg")),
+            Does.Contain("Exposed starts that diverged"));
 
         File.WriteAllText(tiny.Scenario, Restores + "    decides: [diverged-per-upgrade, exposed-starts]\n");
         tiny.Call("check", "--workers", "1", "--accept", "first");
@@ -284,7 +289,7 @@ public sealed class ExposureTests
         Assert.That(answer.Arm("hcu").RunsWithWrongSeal.Events, Is.Positive);
         Assert.That(answer.Arm("protocol-version").RunsWithWrongSeal.Events, Is.Zero);
         Assert.That(answer.Result.Decision!.Ranking[0].Set, Does.StartWith("protocol-version"));
-        Assert.That(answer.Parts.Problems!.Rows[0].Label, Does.EndWith("[incorrect-seal]"));
+        Assert.That(answer.Table.Rows.First(row => row.Kind is RowKind.Harm).Code, Is.EqualTo("incorrect-seal"));
         Assert.That(answer.Metrics, Has.None.EqualTo(ExposureMetrics.Risk.Metric.Name));
         Assert.That(answer.Details.Sentences, Has.Some.Contains("The risk under a bug leaves out starts"));
     }
@@ -321,6 +326,5 @@ public sealed class ExposureTests
         }
     }
 
-    private static string PeriodOf(Answered answer) =>
-        answer.Parts.Assumptions.Single(row => row.Label is "period").Text;
+    private static string DetailsOf(Answered answer) => string.Join(' ', answer.Result.InDetails());
 }

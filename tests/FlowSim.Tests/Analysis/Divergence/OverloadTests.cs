@@ -39,8 +39,10 @@ public sealed class OverloadTests
                 scenario.All("problems").Select(element => $"{element.Text("kind")}:{element.Text("metric")}"))),
             Is.EqualTo((string[])["overload:", "overload:execution-load"]));
         string output = tiny.AsTyped("run").Output;
-        Assert.That(Regex.Count(output, @"\[overload\] +yes$", RegexOptions.Multiline), Is.EqualTo(2));
-        string[] summary = tiny.Run().Output.Split("\nSummary\n")[1].Split('\n');
+        Assert.That(Regex.Count(output, @"^  Execution was overloaded \(", RegexOptions.Multiline), Is.EqualTo(2));
+        string details = tiny.Run().Output;
+        Assert.That(Regex.Count(details, @"\[overload\] +yes$", RegexOptions.Multiline), Is.EqualTo(2));
+        string[] summary = details.Split("\nSummary\n")[1].Split('\n');
         Assert.That(summary[0], Does.Match("^slower +overload; nodes-behind; "));
         Assert.That(summary[1], Does.Match("^grid +overload; "));
     }

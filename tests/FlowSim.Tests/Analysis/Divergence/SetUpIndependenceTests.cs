@@ -49,8 +49,8 @@ public sealed class SetUpIndependenceTests
         Assert.That(both[1].Result.Divergence!.Window.Until, Is.GreaterThan(both[0].Result.Divergence!.Window.Until));
         Assert.That(Moved(both[0], both[1]), Is.Empty);
         Assert.That(both.Select(answered => answered.Text), Has.None.Contain("rejoin"));
-        Assert.That(both.Select(answered => answered.Parts.Assumptions.Single(row => row.Label is "period").Text),
-            Has.All.Match(@"^The observation ends [\d.]+ \w+ after the \w+\.$"), "no figure is limited to a period");
+        Assert.That(both.Select(answered => answered.Result.InDetails()),
+            Has.All.One.Match(@"^The observation ends [\d.]+ \w+ after the \w+\.$"));
     }
 
     [Test]
@@ -59,10 +59,11 @@ public sealed class SetUpIndependenceTests
         using Tiny tiny = new(Study(0).Replace("restores:", "joiners: { share: 10% }, restores:")
             .Replace("duration: 10m", "duration: 15m")
             .But(("execution: 8", "execution: 4")));
-        string alone = Answered.Of(tiny, "--scenario", "alone", "--seeds", "1").Text;
-        string beside = Answered.Of(tiny, ["--scenario", "another-set", "--seeds", "1", .. OnlyMine]).Text;
-        Assert.That(alone, Does.Match(@"join up to [2-5][\d.]* min before the activation\."));
-        Assert.That(beside, Does.Match(
+        string[] alone = Answered.Of(tiny, "--scenario", "alone", "--seeds", "1").Result.InDetails();
+        string[] beside =
+            Answered.Of(tiny, ["--scenario", "another-set", "--seeds", "1", .. OnlyMine]).Result.InDetails();
+        Assert.That(alone, Has.Some.Match(@"join up to [2-5][\d.]* min before the activation\."));
+        Assert.That(beside, Has.Some.Match(
             @"join up to [6-9][\d.]* min before the activation, as the longest rollout \(slower\) decides for all"));
     }
 
@@ -71,10 +72,11 @@ public sealed class SetUpIndependenceTests
     {
         bool namesPeriod = second.Table.Caption.Contains($"for {PeriodText.Length(second.Result.Divergence!)}");
         IEnumerable<string> headings =
-            from block in second.Table.Blocks
-            let row = block.Rows[0]
-            where row.Bar is not null && !(namesPeriod && PeriodText.Over(second.Result, row.Key!.Metric) is not "")
-            select MetricCatalogue.Named(ExposureValues.ForDisplay(second.Result, row.Key!.Metric)).DisplayName;
+            from row in second.Table.MetricRows()
+            where MetricCatalogue.Nameable.Any(metric => metric.Name == row.Code && metric.IsWindowMetric)
+            where row.Cells[0].Value is not null
+                && !(namesPeriod && PeriodText.Over(second.Result, row.Code) is not "")
+            select MetricCatalogue.Named(ExposureValues.ForDisplay(second.Result, row.Code)).DisplayName;
 
         // Under a bug, only the details print the risk.
         return headings.Union([ExposureTable.RiskHeading])
@@ -91,6 +93,7 @@ public sealed class SetUpIndependenceTests
         "runs with a divergence" => run => run.DivergenceCount,
         "halted runs" => run => new RateCount(run.IsHalted ? 1 : 0, 1, 0),
         "risk per exposed start" => run => run.Count(ExposureMetrics.Risk),
+        _ when heading == RateMetrics.Upgrade.Metric.DisplayName => run => run.Count(RateMetrics.Upgrade),
         _ => throw new AssertionException($"add the column '{heading}' to this test"),
     };
 

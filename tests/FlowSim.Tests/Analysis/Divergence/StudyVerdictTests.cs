@@ -59,10 +59,10 @@ public sealed class StudyVerdictTests
             Is.EqualTo(nodes.GetProperty("high").GetDouble()).Within(1e-9), "and has its interval");
 
         string answer = result.Text("answer")!;
-        Assert.That(answer, Does.Match(@"^Nodes diverged in \d+ of 10 runs .* with hcu\.")
-            .And.Match(@"protocol-version \(not in flow-go\): no node diverged"));
+        Assert.That(answer, Does.Match(@"^Nodes diverged in \d+ of 10 runs .* with hcu, because")
+            .And.Contain("protocol-version (not in flow-go)"));
         Assert.That(tiny.PartsShown().Answer, Is.EqualTo(answer.Split('\n')));
-        Assert.That(output, Does.Match(@"(?m)^ +protocol-version.* better$"));
+        Assert.That(output, Does.Match(@"\[diverged-run\] +\d+ of 10 +0 of 10, better\n"));
         Assert.That(output, Does.Contain("All verdicts are final"));
         string[] formats = [output, File.ReadAllText(Path.Combine(tiny.Derived, "divergence.md"))];
         Assert.That(formats.Select(Wording.Flat), Has.All.Contain(Wording.Flat(answer)));
@@ -107,11 +107,11 @@ public sealed class StudyVerdictTests
             Is.EquivalentTo(((string[])["30 0.01", "60 0.01", "30 0.1", "60 0.1"]).SelectMany(text => (string[])
                 [text, text])));
         Assert.That(Generated.ExportedFigure.Of(tiny, "sweep").Text,
-            Does.Contain("Chunks affected 10%").And.Contain("protocol-version"));
+            Does.Contain("chunks affected 10%").And.Contain("protocol-version"));
 
         string[] sets = tiny.Result().Texts("sets");
         tiny.Call("compare", "--sets", $"{sets[0]},{sets[^1]}");
-        Assert.That(tiny.Result().Text("answer"), Does.StartWith("Nodes ran the wrong rules"),
+        Assert.That(tiny.Result().Text("answer"), Does.StartWith("The chain was interrupted longest with hcu+"),
             "two lines, with one level each");
     }
 

@@ -1,11 +1,10 @@
 using System.IO.Compression;
 using System.Text.Json;
-using FlowSim.Tests.Browser;
 using FlowSim.Tests.Scenarios;
 
 namespace FlowSim.Tests.Analysis;
 
-/// <summary>The data of the controller chart, in the HTML report, the figure and views.csv.</summary>
+/// <summary>The data of the controller chart, in the figure and views.csv.</summary>
 public sealed class ControllerChartTests
 {
     private static readonly RunKey Key = new("scenario", "set", 7);
@@ -21,7 +20,6 @@ public sealed class ControllerChartTests
         JsonElement file = json.RootElement, config = file.GetProperty("config");
         Measurement run = Replayed(file);
         ControllerRuns runs = ControllerRuns.Of([(run, null)])!;
-        ControllerLane lane = new Controller(runs).Seeds[0].Sets[0];
         ControllerPlot figure = new(runs);
         using StringWriter text = new();
         ViewsCsv.Write(text, [run]);
@@ -38,11 +36,9 @@ public sealed class ControllerChartTests
             double[] expected = [.. steps.Select(step => step.GetProperty("out").GetProperty(error).GetDouble()
                 * (gain is null ? 1 : config.GetProperty(gain).GetDouble()))];
             Assert.That(expected.Max(Math.Abs), Is.GreaterThan(0.05), column);
-            // The report keeps milliseconds, and records keep microseconds.
-            Assert.That(views.Select(view => lane.Values[quantity][view - lane.First] / 1e3),
-                Is.EqualTo(expected).Within(0.000501), column);
+            // Records keep microseconds.
             int place = Array.IndexOf(csv[0], column);
-            Assert.That(views.Select(view => double.Parse(csv[1 + view - lane.First][place],
+            Assert.That(views.Select(view => double.Parse(csv[1 + view - run.Views.Rows[0].View][place],
                 CultureInfo.InvariantCulture)), Is.EqualTo(expected).Within(0.501e-6), column);
             (ulong View, double Value)[] drawn = figure.PointsOf(0, quantity);
             Assert.That(drawn.Select(point => point.View), Is.EqualTo(views[..ControllerRuns.InitialViewCount]));
@@ -50,17 +46,11 @@ public sealed class ControllerChartTests
         }
     }
 
-    [Test, Long]
+    [Test]
     public void A_run_has_its_settings_faults_timeouts_and_terms()
     {
         using Tiny tiny = new(Tiny.Text.Replace("    sets:", "    faults: [ { crash: { role: consensus, count: 1 }, "
             + "during: 10s..30s } ]\n    sets:"));
-        tiny.Run("--seed", "1");
-        tiny.Run("--seed", "2");
-        JsonElement seed = tiny.Html().All("pictures").Single(json => json.Text("kind") is "controller")
-            .All("seeds")[0];
-        Assert.That(seed.GetProperty("seed").GetInt32(), Is.EqualTo(2), "the seed that the call asked for");
-
         PlannedRun planned = Plan.Of(ScenarioFile.Load(tiny.Scenario))[0];
         RunObserver observer = new(planned.Key, planned.Spec, 0);
         Measurement run = observer.Measure(Simulation.Run(planned.Spec, [observer]));
@@ -92,29 +82,13 @@ public sealed class ControllerChartTests
     public void A_seed_with_a_halt_comes_first_and_opens_on_the_halt()
     {
         Measurement halted = Noisy("a", 3, 1_000) with { Halted = new Halt(SimTime.FromSeconds(800), null) };
-        ControllerSeed first =
-            new Controller(ControllerRuns.Of([(Noisy("a", 1, 1_000), null), (halted, null)])!).Seeds[0];
-        Assert.That((first.Seed, first.Sets[0].Halt), Is.EqualTo((3, new HaltMark(800, "halted after 800 s"))));
-        Assert.That((int)first.From, Is.AtMost(800));
-        Assert.That((int)first.Until, Is.AtLeast(800));
-    }
-
-    [Test]
-    public void A_band_ends_when_most_runs_have_ended()
-    {
-        Measurement[] runs = [.. ((int[])[100, 101, 102, 300, 400]).Select((views, i) => Noisy("a", (ulong)i, views))];
-        TimeSeriesChart lanes = TimeSeriesChart.Of(runs)!;
-        Assert.That(lanes.Seconds, Is.InRange(101, 106));
-        Assert.That(lanes.Sets[0].Later, Does.Contain("2 of 5"));
-    }
-
-    [Test]
-    public void The_timeline_draws_the_mean_view_time()
-    {
-        Measurement run = Noisy("a", 1, 400);
-        ViewRow[] rows = [.. run.Views.Rows.Select(row => row with { DurationSeconds = row.View % 5 == 0 ? 0 : 1 })];
-        int?[] band = TimeSeriesChart.Of([run with { Views = new ViewSeries(1, rows) }])!.Sets[0].Levels[0].Bands[0];
-        Assert.That(band.Chunk(3).Select(column => column[1]), Is.All.EqualTo(800));
+        (Measurement, RunSpec?)[] both = [(Noisy("a", 1, 1_000), null), (halted, null)];
+        ControllerRuns runs = ControllerRuns.Of(both)!;
+        Assert.That((runs.Seeds[0], runs.RunsWithSeed(3)[0].Halt),
+            Is.EqualTo((3, new HaltMark(800, "halted after 800 s"))));
+        (ulong from, ulong until) = runs.WindowOf(3);
+        Assert.That((from <= 800, until >= 800), Is.EqualTo((true, true)), "the window has the halt");
+        Assert.That(ControllerRuns.Of(both, 1)!.Seeds[0], Is.EqualTo(1), "the seed that the command asked for");
     }
 
     [TestCase("10 20 50", "0 0.5 2", "")]
@@ -123,35 +97,12 @@ public sealed class ControllerChartTests
     [TestCase("0 1 1000", "0 1 2", "not to scale")]
     public void The_plot_of_a_swept_study_places_levels_by_their_values(string levels, string places, string scale)
     {
-        LevelAxis axis = new(Numbers(levels).Select(level =>
-            new FactorLevel("over", $"{level}s", level) { IsDuration = true }), 1);
+        LevelAxis axis = new(Numbers(levels).Select(level => new ColumnLevel("over", $"{level}s", level)), 1);
         Assert.That(axis.Positions, Is.EqualTo(Numbers(places)).Within(0.001));
-        Assert.That(axis.Title, Is.EqualTo(scale is "" ? "over (s)" : $"over (s, {scale})"));
+        Assert.That(axis.Title, Is.EqualTo(scale is "" ? "over" : $"over ({scale})"));
 
         static double[] Numbers(string text) =>
             [.. text.Split(' ').Select(candidate => double.Parse(candidate, CultureInfo.InvariantCulture))];
-    }
-
-    /// <remarks>The runs are noisier than real ones, and long enough that longer ones add nothing.</remarks>
-    [Test, Long]
-    public void The_page_of_a_sweep_of_five_by_five_is_under_five_megabytes()
-    {
-        (string Set, IReadOnlyList<FactorLevel> Levels)[] sets =
-        [
-            .. from ki in Enumerable.Range(1, 5)
-               from kp in Enumerable.Range(1, 5)
-               select ($"KI={ki}+KP={kp}",
-                   (IReadOnlyList<FactorLevel>)[new("KI", $"{ki}", ki), new("KP", $"{kp}", kp)]),
-        ];
-        Measurement[] runs = [.. sets.Select(set => Noisy(set.Set, 1, 6_500))];
-        var comparison =
-            StudyComparison.Of(runs, new Criteria([ViewTimes.Mean.Name], new Dictionary<string, Margin>()));
-        Controller chart = new(ControllerRuns.Of(runs.Select(run => (run, (RunSpec?)null)))!);
-        PageScenario page = new PageScenario("sweep", "", comparison.Study.Sets, new PageCommand("s.yaml", ""),
-            [.. PageScenario.PicturesOf(comparison, runs, null), chart, Sliders.Of(sets)!],
-            EffectSizeChart.Of(comparison, new HashSet<string>())).With(SetEvaluation.Evaluate(comparison), comparison);
-        Assert.That(chart.Seeds[0].Sets.Select(lane => lane.IsCut), Is.All.True);
-        Assert.That(SomePage.Of([page]), Has.Length.LessThan(5_000_000));
     }
 
     /// <summary>Two nodes with an image of the recorded gains see the recorded blocks; the run goes through a record.

@@ -47,7 +47,7 @@ public sealed class CountReportTests
                 duration: { time: 110s }
             """, out string output);
         // 1 - 0.025^(1/3) = 0.71
-        Assert.That(output, Does.Contain("Runs with any: 0 of 3 (95% CI 0 to 71%)"));
+        Assert.That(output, Does.Match(@"\[manifest-restarts:runs-with-any\] +0 of 3\n +95% CI +0-71%"));
         Assert.That(Report(files, "summary.md"), Does.Match(
             @"manifest-restarts.*\| mean 0\.00; runs with any: 0 of 3 \(95% CI 0 to 71%\)"));
     }
@@ -62,7 +62,9 @@ public sealed class CountReportTests
                 seeds: 1..8
                 duration: { time: 110s }
             """, out string output);
-        Assert.That(output, Does.Match(@"mean\n.*\n +base° +0\.25\n +Runs with any: 1 of 8 \(95% CI 0 to 53%\)"));
+        Assert.That(output, Does.Contain("are 0.25 per run (any in 1 of 8 runs)")
+            .And.Match(@"\[manifest-restarts\] +0\.25\n")
+            .And.Match(@"\[manifest-restarts:runs-with-any\] +1 of 8\n +95% CI +0\.3-53%"));
         Assert.That(Report(files, "divergence.md"), Does.Contain("| expected share diverged")
             .And.Contain("crash loop, so they depend on run length"));
     }
@@ -91,14 +93,14 @@ public sealed class CountReportTests
             .GroupBy(row => row[2])
             .Select(run => seconds - double.Parse(run.First()[at], CultureInfo.InvariantCulture)).Order()
             .Select(time => time.ToString("0", CultureInfo.InvariantCulture)).Distinct();
-        string censored = $"(followed for {string.Join(" to ", followed)} s)";
+        string censored = $"followed for {string.Join(" to ", followed)} s";
         foreach (string text in (string[])[output, Report(files, "summary.md"), Report(files, "divergence.md")])
         {
             Assert.That(text.Contains(censored), Is.EqualTo(isCensored), text);
         }
 
         Assert.That(Report(files, "summary.md").Contains(
-            $"2 of 2 (95% CI 16 to 100%); not detected by the end of the run {censored}"),
+            $"2 of 2 (95% CI 16 to 100%); not detected by the end of the run ({censored})"),
             Is.EqualTo(isCensored));
     }
 
@@ -139,18 +141,6 @@ public sealed class CountReportTests
         SummaryTable stacked = StackedTable.Build(comparison, metric => metric == Count);
         Assert.That(stacked.Header[1], Is.EqualTo("per run, n=5"));
         Assert.That(stacked.Rows[2].Take(3), Is.EqualTo(new[] { "  b", "mean 2.20; 2/5 runs", "mean +2.00" }));
-    }
-
-    [Test]
-    public void The_HTML_report_labels_counts_and_draws_no_interval_for_them()
-    {
-        HashSet<string> named = new([Count.Name]);
-        Assert.That(EffectSizeChart.Of(Judge(Runs("a", 0, 0, 3, 0)), named).Rows[0].Cells[0].Text,
-            Is.EqualTo("mean 0.75; 1/4 runs"));
-        MarginCell difference =
-            EffectSizeChart.Of(Judge([.. Runs("a", 0, 0), .. Runs("b", 0, 3)]), named).Rows[0].Cells[0];
-        Assert.That(difference.Text, Is.EqualTo("mean +1.50"));
-        Assert.That(difference.Place, Has.Length.EqualTo(3).And.All.EqualTo(150));
     }
 
     private static StudyComparison Judge(Measurement[] runs) => StudyComparison.Of(runs, Criteria.Default);

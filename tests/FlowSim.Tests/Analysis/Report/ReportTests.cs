@@ -163,8 +163,6 @@ public sealed class ReportTests
                     set == unfinished && seed == 5 ? CensoringKind.AtLeast : CensoringKind.None)],
             }))];
         var judged = StudyComparison.Of(runs, new Criteria(["longest-finality-gap"], Criteria.Default.Margins));
-        HashSet<string> none = new(StringComparer.Ordinal);
-        double?[] place = EffectSizeChart.Of(judged, none).Rows[0].Cells[0].Place!;
         var csv = new StringWriter();
         CompareCsv.Write(csv, judged);
         string[] cells = csv.ToString().Split('\n').Single(line =>
@@ -172,9 +170,7 @@ public sealed class ReportTests
         using (Assert.EnterMultipleScope())
         {
             Assert.That(judged.Metrics[0].Others[0].Difference!.ToSignedText(3), Does.Contain(text));
-            Assert.That(place.Select(end => end is null), Is.EqualTo(new[] { low is "open", false, high is "inf" }));
-            Assert.That(() => PageBlock.Of(
-                PageScenario.Of("", judged, runs, null, none, new PageCommand("", "")), "key"), Throws.Nothing);
+            Assert.That(() => PageBlock.Of(SetEvaluation.Evaluate(judged).Page(), "key"), Throws.Nothing);
             Assert.That(cells[13..15], Is.EqualTo(new[] { low, high }));
         }
     }

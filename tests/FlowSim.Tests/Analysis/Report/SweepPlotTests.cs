@@ -7,20 +7,15 @@ namespace FlowSim.Tests.Analysis;
 
 public sealed class SweepPlotTests
 {
-    private const string Latency = "wait-to-finality-p50";
-
-    [TestCase("2h 10m 40m", "x (min)", "10 40 120")]
-    [TestCase("600ms 1s", "x (ms)", "600 1000")]
-    [TestCase("1s 24h", "x", "1s 24h")]
-    [TestCase("0.1% 0.01 100%", "x (%, log scale)", "0.1 1 100")]
-    [TestCase("never 30s", "x (s)", "30 never")]
-    [TestCase("true false", "x", "true false")]
-    [TestCase("0.6", "x", "0.6")]
-    public void The_axis_has_one_unit_and_ascending_levels(string levels, string title, string ticks)
+    [TestCase("2h 10m 40m", "10m 40m 2h")]
+    [TestCase("never 30s", "30s never")]
+    [TestCase("true false", "true false")]
+    [TestCase("0.6", "0.6")]
+    public void The_axis_has_ascending_numbers_and_then_names(string levels, string ticks)
     {
-        LevelAxis axis = new(levels.Split(' ').Select(level =>
-            SweepFactors.LevelOf(new YamlEntry(Yaml.Word("backup-age"), Yaml.Word(level))) with { Label = "x" }), 1);
-        Assert.That((axis.Title, string.Join(' ', axis.Ticks)), Is.EqualTo((title, ticks)));
+        LevelAxis axis = new(levels.Split(' ').Select(level => new ColumnLevel("x", level,
+            SweepFactors.LevelOf(new YamlEntry(Yaml.Word("backup-age"), Yaml.Word(level))).Position)), 1);
+        Assert.That(string.Join(' ', axis.Stops.Select(stop => stop.Label)), Is.EqualTo(ticks));
     }
 
     [TestCase(0, 0)]
@@ -34,6 +29,11 @@ public sealed class SweepPlotTests
         Assert.That(((double[])[low, high]).Select(axis.At), Has.All.InRange(1, 399));
         Assert.That(axis.Ticks(50).Select(Scale.TextOf).ToArray(), Is.Unique.And.Length.InRange(3, 8));
     }
+
+    [TestCase(1.11, 2.76), TestCase(4, 40), TestCase(0.5, 900)]
+    public void A_logarithmic_axis_has_ticks_however_short_it_is(double low, double high) => Assert.That(
+        new Scale([low, high], 400, 0, isLog: true).Ticks(50),
+        Has.Length.AtLeast(2).And.All.InRange(low / 2, high * 2));
 
     [TestCase(0), TestCase(99)]
     public void No_tick_of_a_share_passes_100(double low) =>
@@ -49,18 +49,15 @@ public sealed class SweepPlotTests
     public void The_caption_explains_exactly_the_marks_that_occur()
     {
         IntervalEstimate exact = new(2, Statistic.Median, 5) { Low = 1, High = 3, Level = 0.9 };
-        Assert.That(CaptionOf(exact), Does.Contain("(median, 90% CI)").And.Not.Match("bound|Hollow|open|problems"));
-        Assert.That(CaptionOf(exact with { Censoring = CensoringKind.AtLeast }), Does.Contain("≥ Lower bound"));
+        Assert.That(CaptionOf(exact), Does.Contain("(90% CI)").And.Not.Match("Hollow|open|Cross|edge"));
+        Assert.That(CaptionOf(exact with { Censoring = CensoringKind.AtLeast }), Does.Contain("Hollow mark"));
         Assert.That(CaptionOf(exact with { High = null }), Does.Contain("open-ended"));
-        Measurement run = StudyTests.Run("b", 1, 0.1);
-        Assert.That(CaptionOf(exact, run,
-            run with { Health = new Health { FallbackSeconds = 100, StuckNodes = ["access-001"] } }),
-            Does.EndWith("Runs with problems: [a] epoch fallback mode 1/2, stuck nodes 1/2."));
+        Assert.That(CaptionOf(exact, hasHalt: true), Does.Contain("Cross: runs halted.").And.Not.Contain("edge"));
     }
 
     [Long]
-    [TestCase("", "sealing")]
-    [TestCase("limits: [ { metric: emergency-seals, min: 1 } ]", "(mean, 95% CI)")]
+    [TestCase("", "time to seal")]
+    [TestCase("limits: [ { metric: emergency-seals, min: 1 } ]", "(95% CI)")]
     public void The_figure_shows_the_metric_and_the_intervals_of_the_answer(string keys, string shown)
     {
         using Tiny tiny = new($$"""
@@ -104,31 +101,16 @@ public sealed class SweepPlotTests
         Assert.That(code, Is.Zero, error);
         string[] texts = [.. XDocument.Load(Path.Combine(tiny.Derived, "sweep.svg")).Descendants()
             .Where(element => element.Name.LocalName is "text").Select(element => element.Value.Trim())];
-        Assert.That(texts, Has.Exactly(2).EqualTo("Target view time (ms)").And.One.EndsWith(" 0.06")
-            .And.One.StartsWith("Block rate by"));
+        Assert.That(texts, Has.Exactly(2).EqualTo("target view time").And.One.EndsWith(" 0.06")
+            .And.One.StartsWith("Block rate"));
     }
 
-    private static string CaptionOf(IntervalEstimate estimate, params Measurement[] runs)
+    private static string CaptionOf(IntervalEstimate estimate, bool hasHalt = false)
     {
-        string[] sets = ["a", "b"];
-        ScenarioResult result = new()
-        {
-            Scenario = "s",
-            Question = "?",
-            Nodes = 4,
-            Seeds = 5,
-            Runs = 10,
-            PlannedRuns = 10,
-            Sets = sets,
-            PrimaryMetrics = [Latency],
-            Samples = [.. ScopedRuns.Group(runs, null)],
-            Estimates =
-                [.. sets.Select(set => new MetricEstimate(Latency, "s", set, VariantComparison.BaseCase, estimate))],
-        };
-        CurvesPlot plot = new(new FigureCharts(result with
-        {
-            Levels = [.. sets.Select(set => (set, new FactorLevel("x", set, null)))],
-        }, null).Sweep);
-        return Generated.ExportedFigure.Of(plot).Text;
+        Cell cell = new("2 s") { Value = FormattedValue.Of(estimate, Notation.Seconds) };
+        IEnumerable<Column> columns = ((string[])["a", "b"])
+            .Select(set => new Column(set) { Levels = [new("x", set, null)], HasHalt = hasHalt });
+        Table table = new("", [.. columns], [new Row("latency", "Latency", RowKind.Asked, [cell, cell])]);
+        return Generated.ExportedFigure.Of(new CurvesPlot([new TableCharts(table).DrawCurves(table.Rows[0])!])).Text;
     }
 }

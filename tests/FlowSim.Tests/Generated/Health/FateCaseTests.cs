@@ -100,9 +100,8 @@ public sealed class FateCaseTests
     {
         ScenarioResult result = Simulated(Refusing, "seeds: 1..3", "decides: [sealing-lag]",
             "sets: [ { name: usual }, { name: fast, processing: { execute-block: 10ms } } ]");
-        FindingGroup loss = FindingCatalogue.DetectAll(result, isShort: true)
-            .Single(finding => finding.Code is LossFindings.Code);
-        Assert.That(ProblemRows.List(result, loss).Single().CountByScope, Has.Count.EqualTo(2));
+        Row loss = AnswerTable.Build(result)!.Rows.Single(row => row.Code is LossFindings.Code);
+        Assert.That(loss.Cells.Select(cell => cell.Tone), Is.EqualTo([Tone.Bad, Tone.Bad]));
         Assert.That(result.Answer, Does.Not.Contain("refused"));
     }
 

@@ -60,9 +60,9 @@ public sealed class LoadStepTests
         Measurement run = result.Samples[0].Runs[0];
         Assert.That(run["load-recovery"], Is.EqualTo(Backlog / Spare).Within(8), "within one time to seal");
         Assert.That((run.Find("load-recovery")?.Censoring, run["tx-expired"]), Is.EqualTo((CensoringKind.None, 0)));
-        Assert.That(LagChart.Build(result)!.Conditions[0].Lines[0].Points.Max(point => point[1]),
+        Assert.That(result.Charts().SealingLag!.Conditions[0].Lines[0].Points.Max(point => point[1]),
             Is.EqualTo(run["sealing-lag-max"]));
-        Assert.That(ResultText.Of(result).Conclusion, Does.Contain("backlog outlasted the burst by"));
+        Assert.That(result.Screen().RowOf("burst-recovery").Cells[0].Value!.Value, Is.EqualTo(run["load-recovery"]));
 
         Overload overload = run.Health!.Overloads.Single();
         Assert.That((overload.Stage, overload.Unit), Is.EqualTo((LoadedStage.Execution, WorkUnit.Transactions)));
@@ -99,7 +99,8 @@ public sealed class LoadStepTests
             $"sets: [ {{ name: usual }}, {{ name: early, pipeline: {{ switches: {{ {Early} }} }} }} ]");
         Assert.That(result.Samples.Select(scope => scope.Runs[0]["tx-expired"] > 0), Is.EqualTo([false, true]));
         Assert.That((result.LosesMore("usual"), result.LosesMore("early")), Is.EqualTo((false, true)));
-        Assert.That(ResultText.Of(result).Answer, Does.Match(@"Up to \d+ of \d+ transactions[^.]* with early"));
+        Assert.That(result.Screen().RowOf("lost-transactions:outcome").Cells.Select(cell => cell.Severity > 0),
+            Is.EqualTo([false, true]));
     }
 
     [Test, Long]

@@ -111,7 +111,7 @@ public sealed class ScheduleCaseTests
     {
         using Tiny job = new(Text($"{Testbed}; expect: [ {{ metric: symptoms, max: 0 }}, "
             + "{ metric: off-schedule, max: 0 }, { metric: schedule-drift, within: 1% } ]"));
-        Assert.That(job.AsTyped("run").Output, Does.Not.Contain("[off-schedule]").And.Not.Contain("lengthen"));
+        Assert.That(job.Run().Output, Does.Not.Contain("[off-schedule]").And.Not.Contain("too short: write"));
         ScenarioResult result = Simulate.Yaml(File.ReadAllText(job.Scenario)).Scenarios[0];
         Assert.That(result.Bounds.Select(bound => (bound.Verdict, bound.Cause)),
             Is.EqualTo(new (BoundVerdict, UnknownCause?)[]

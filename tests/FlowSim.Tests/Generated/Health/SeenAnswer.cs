@@ -61,8 +61,9 @@ internal sealed class SeenAnswer
     /// <summary>The sets that the conclusion speaks well of.</summary>
     public IReadOnlyList<string> Favoured { get; }
 
-    /// <summary>The longest duration that Problems gives a stall, in seconds.</summary>
-    public double LongestStall => Stages.SelectMany(stage => parts.CellsOf($"Longest stall of {stage}").Values)
+    /// <summary>The longest duration that the table gives a stall, in seconds.</summary>
+    public double LongestStall => Stages.SelectMany(stage => parts.CellsOf($"gap:{stage}").Values)
+        .Where(IsStall)
         .SelectMany(cell => Regex.Matches(cell, @"\b(\d[\d,.]*) (s|min|h)\b"))
         .Select(time => double.Parse(time.Groups[1].Value, CultureInfo.InvariantCulture) * Units[time.Groups[2].Value])
         .DefaultIfEmpty().Max();
@@ -76,26 +77,29 @@ internal sealed class SeenAnswer
             ? Says(Alarms, kind)
             : Regex.IsMatch(Alarms, $@"{Names[kind]} [a-z ]*[\d.]*?({MinuteOrMore})", RegexOptions.IgnoreCase);
 
-    /// <summary>Whether What happened counts runs of a set with a symptom, or gives the length of its stall.</summary>
+    /// <summary>Whether the table counts runs of a set with a symptom, or gives the length of its stall.</summary>
     /// <param name="label">The set's name in reports; null if it is the only set.</param>
     /// <param name="asAlarm">Whether to ignore stalls under a minute, which the table has too.</param>
     public bool Counts(string? label, SymptomKind kind, bool asAlarm = false)
     {
         if (Array.Find(Stages, stage => Strings.NameOf(kind) == $"{stage}-stall") is { } stalled)
-            return parts.CellsOf($"Longest stall of {stalled}")
-                .Any(cell => IsOfSet(cell.Key) && cell.Value.Says(asAlarm ? MinuteOrMore : @"\d"));
+            return parts.CellsOf($"gap:{stalled}")
+                .Any(cell => IsOfSet(cell.Key) && IsStall(cell.Value)
+                    && cell.Value.Split(',')[0].Says(asAlarm ? MinuteOrMore : @"\d"));
         return parts.ProblemsShown()
-            .Any(problem => IsOfSet(problem.Place) && Says(problem.Label, kind) && !problem.Label.Says("cause: "));
+            .Any(problem => IsOfSet(problem.Place) && Says(problem.Label, kind));
 
-        bool IsOfSet(string place) => label is null || Regex.IsMatch(place, $@"(^|=){Regex.Escape(label)}( |\+|$)");
+        // A swept set's column has the values of its levels.
+        bool IsOfSet(string place) => label is null || label.Split('+').All(part => place.Names(part.Split('=')[^1]));
     }
 
-    /// <summary>Whether the answer calls a set best or recommends it, in Results or in the Answer.</summary>
+    /// <summary>Whether the answer calls a set best or recommends it.</summary>
     public bool Praises(string label) =>
-        parts.Results?.Blocks.SelectMany(block => block.Rows).Any(row => row.Label == $"{label} (recommended)") is true
-        || Regex.IsMatch(Answer, $@"(?<![\w-]){Regex.Escape(label)}( \([^)]*\))? is (the )?best")
+        Regex.IsMatch(Answer, $@"(?<![\w-]){Regex.Escape(label)}( \([^)]*\))? is (the )?best")
         || (conclusion.StartsWith("Recommended", StringComparison.Ordinal) && Favoured is [var first, ..]
             && first == label);
+
+    private static bool IsStall(string gap) => !gap.Says("^≤|, planned$");
 
     private static string Stalled(string stage) => $@"{stage}((,| and| or) \w+)* stalled (until the end, )?for";
 }

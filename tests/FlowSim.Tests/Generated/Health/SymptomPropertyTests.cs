@@ -17,7 +17,7 @@ public sealed class SymptomPropertyTests
 
     private readonly ConcurrentDictionary<int, AnswerAudit> audits = [];
 
-    /// <summary>The studies that <see cref="RenderedTextTests"/> reads too, those that add a symptom or a healthy
+    /// <summary>The studies that <see cref="ScreenTests"/> reads too, those that add a symptom or a healthy
     /// control, and one search.</summary>
     private static IEnumerable<int> Usual => Sizes.Of(
         [.. Enumerable.Range(0, 14), 15, 16, 17, 18, 20, 23, 25, 31, 32, 33, 38, RejectedProposal],

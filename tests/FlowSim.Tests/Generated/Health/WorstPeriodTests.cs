@@ -84,14 +84,14 @@ public sealed class WorstPeriodTests
     }
 
     [Test]
-    public void Next_recommends_the_worst_period_for_comparing_plans()
+    public void The_details_recommend_the_worst_period_for_comparing_plans()
     {
         using Tiny tiny = new(Text(Consensus, "pipeline: ~", "processing: ~", "duration: 5m", "seeds: 1..3",
             // With cruise control, the sets would differ most in their return to the epoch's schedule.
             "parameters: { cruise-ctl-enabled: false }",
             "sets: [ { name: mild, faults: [ { slow-link: { extra: 10ms }, during: 1m..3m } ] }, "
             + "{ name: slow, faults: [ { slow-link: { extra: 350ms }, during: 1m..3m } ] } ]"));
-        Assert.That(tiny.AsTyped("run").Output, Does.Match(@"decides: \[[\w-]+:worst\]"));
+        Assert.That(tiny.Run().Output, Does.Match(@"decides: \[[\w-]+:worst\]"));
     }
 
     [Test]

@@ -42,19 +42,6 @@ internal sealed record AnyStudy(string Yaml, string Command = "run", bool Compar
 
     public static AnyStudy Of(int seed) => Turns[seed % Kinds](seed / Kinds);
 
-    /// <summary>Two of the studies with a primary metric, so that they have Results.</summary>
-    public static AnyStudy DecidedStall => Of(8).Deciding("wait-to-finality-p50");
-
-    public static AnyStudy DecidedUpgrade => Of(31).Deciding("diverged-execution-share");
-
-    /// <summary>A leader with a cost: its seals, which wait for verifiers, lag further behind.</summary>
-    public static AnyStudy CostlyLeader => Of(10) with
-    {
-        Yaml = Of(10).Yaml.Replace("ledger: service", Scenarios.Written.ApprovalRequired),
-    };
-
-    private AnyStudy Deciding(string metric) => this with { Yaml = $"{Yaml.TrimEnd()}\n    decides: [{metric}]\n" };
-
     /// <summary>A scenario file with these keys.</summary>
     public static string FileOf(string[] keys, string profile = Mainnet) =>
         $"format: 2\nscenarios:\n  - name: tiny\n    question: What happens?\n    profile: {profile}\n"

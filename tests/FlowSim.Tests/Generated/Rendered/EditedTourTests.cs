@@ -18,7 +18,7 @@ public sealed class EditedTourTests
 
         Assert.That(answer.Parts.Answer[0], Does.StartWith(hasRecovered ? "fast is best" : "No verdict"));
         Assert.That(answer.Parts.Answer, Has.Exactly(hasRecovered ? 0 : 1).Match("too early.*after the recovery"));
-        Assert.That(answer.Text.Names("compare means"), Is.EqualTo(hasRecovered));
+        Assert.That(answer.Parts.Next.Single().Text.Contains(" --seeds 40"), Is.EqualTo(hasRecovered));
         Assert.That(Schedules(answer), Is.All.EqualTo(hasRecovered ? "on time" : "unrecovered in 10 of 10"));
     }
 
@@ -64,8 +64,10 @@ public sealed class EditedTourTests
             + $"{{ name: often, upgrade-study: {{ {Outage} }} }}, "
             + "{ name: halts, upgrade-study: { strategies: [rolling], change: { chunks-affected: 100% } } }]");
 
-        Assert.That(answer.Parts.Answer, Has.One.Match("often[^:]*: nodes diverged in 3 of 3 runs"));
-        Assert.That(answer.Table.Blocks.Single(block => block.Title.Says("^sealing")).Statistic, Is.EqualTo("median"));
+        Assert.That(answer.Parts.Answer, Has.Some.Match("often[^:]*: nodes diverged|nodes diverged with .*often"));
+        Assert.That(answer.Parts.Table!.Rows.First(row => row.Code is "divergence" or "diverged-run").Cells[1].Text,
+            Is.EqualTo("3 of 3"));
+        Assert.That(answer.Table.RowOf("sealing-lost").Kind, Is.EqualTo(RowKind.Asked));
     }
 
     [Test]
@@ -92,5 +94,5 @@ public sealed class EditedTourTests
     ]));
 
     private static string[] Schedules(Answered answer) =>
-        [.. ResultText.Of(answer.Result).DetailParts.Blocks.RowsOf("schedule-drift").Select(row => row.Value)];
+        answer.Table.RowOf("schedule-drift").Texts();
 }

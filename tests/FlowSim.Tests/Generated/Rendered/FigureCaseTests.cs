@@ -19,10 +19,8 @@ public sealed class FigureCaseTests
             Latencies, "sets: [{ name: shipped }, { name: faster, epoch: { target-view-time: 600ms } }]",
             "conditions: [{ name: outage, faults: [{ crash: { role: execution, count: 2 }, during: 20s.. }] }]");
 
-        Assert.That(figures["decides"].Figure.Text,
-            Does.Contain("faster (ruled out overall) shipped ⚠ halts 2/2 faster ⚠ halts 2/2"));
-        Assert.That(figures["trade-off"].Figure.Text, Does.Contain("⚠ shipped and faster: halts 2/2"));
-        Assert.That(figures["compare"].Figure.Text, Does.Contain("shipped ⚠ halts 2/2"));
+        foreach (string name in (string[])["decides", "trade-off"])
+            Assert.That(figures[name].Figure.Text, Does.Match("⚠ [^⚠]*halted[^⚠]* 2 of 2").And.Contain("Cross"), name);
     }
 
     [Test]
@@ -32,9 +30,9 @@ public sealed class FigureCaseTests
             "sets: [{ name: shipped }, { name: fast-disk, processing: { persist: 1ms } }]",
             "conditions: [{ name: slow-disks, processing: { persist: 400ms } }]");
 
-        Assert.That(figures["decides"].Figure.Text, Does.Contain("fast-disk (not tested)"));
+        Assert.That(figures["decides"].Figure.Text, Does.Contain("not tested"));
         Assert.That(figures["decides"].Figure.Marks, Has.Length.EqualTo(2 * 3));
-        Assert.That(figures["trade-off"].Figure.Text, Does.Contain("fast-disk: not tested"));
+        Assert.That(figures["trade-off"].Figure.Text, Does.Match("fast-disk: [^:]*not tested"));
         Assert.That(figures["trade-off"].Figure.Marks, Has.Length.EqualTo(3));
     }
 
@@ -46,7 +44,7 @@ public sealed class FigureCaseTests
             "conditions: [{ name: faulty, upgrade-study: { change: { bug: { chunks-affected: 10% } } } }]")
             ["divergence"].Figure;
 
-        Assert.That(figure.Text, Does.Contain("nodes per upgrade (of 3)").And.Match(@"⚠ incorrect seals \d/2"));
+        Assert.That(figure.Text, Does.Contain("nodes per upgrade").And.Match(@"⚠ an incorrect .* sealed: \d of 2"));
         Assert.That(figure.Marks.Select(mark => mark.X),
             Is.EqualTo((double[])[figure.TickAt("0"), figure.TickAt("3")]).Within(1));
     }
@@ -56,13 +54,13 @@ public sealed class FigureCaseTests
     {
         var figures = Draw("run", Network, Idle, "seeds: 1..2",
             "decides: [diverged-per-rejoin, diverged-per-node-upgrade, halted]",
-            "upgrade-study: { strategies: [hcu, protocol-version], change: { chunks-affected: 30% }, "
+            "upgrade-study: { strategies: [hcu, protocol-version, rolling], change: { chunks-affected: 30% }, "
                 + "rollout: { over: 1m }, verifiers: like-execution, restarts: { every: upgrade, for: 1m, "
                 + "of: { role: execution, count: 1 }, returns-with: new-image } }");
 
         Assert.That(figures["divergence"].Figure.Text,
-            Does.Match(@"per rejoin \(%\).* 2/2 ").And.Not.Contain("(of 3)"));
-        Assert.That(figures["trade-off"].Figure.Text.Split("divergence per rejoin (%)"), Has.Length.EqualTo(1 + 2));
+            Does.Match(@"(?i)rejoin.* \(%\).* 2 of 2 ").And.Not.Contain("per upgrade"));
+        Assert.That(figures["trade-off"].Result.Charts().TradeOffs[0].Views[0].Across.Axis, Does.Contain("rejoin"));
     }
 
     [Test]
@@ -75,13 +73,11 @@ public sealed class FigureCaseTests
         ChartAgreement plot = figures["trade-off"];
 
         Assert.That((plot.Figure.Marks.Length, plot.Figure.Whiskers.Length), Is.EqualTo((3, 6)));
-        Assert.That(plot.Figure.Text, Does.StartWith("What happens? tiny: 4 nodes, 3 sets x 6 seeds")
-            .And.Contain("absolute epoch end error (s), log scale").And.Contain("early: breaks limit")
-            .And.Contain("gentle: KI 0.06 early: cruise-ctl-max-view-duration 600ms Shaded: within the limit."));
-        IEnumerable<string?> printed = plot.Page.Items("parts.results.blocks")
-            .Single(block => block.Text("title")!.Says("epoch end error")).Items("rows")
-            .Select(row => row.Text("value"));
-        Assert.That(figures["decides"].Figure.Text, Does.Contain(string.Join(' ', printed)));
+        Assert.That(plot.Figure.Text, Does.StartWith("What happens? tiny: 4 nodes, 6 runs each")
+            .And.Contain("absolute epoch end error (s), log scale")
+            .And.Contain("gentle: KI 0.06 early: cruise-ctl-max-view-duration 600ms Shaded: within the bound."));
+        Assert.That(figures["decides"].Figure.Text,
+            Does.Contain(string.Join(' ', plot.Result.Whole().RowOf("epoch-end-error").Texts())));
 
         foreach ((string right, string wrong) in new[] { ("gentle", "x"), ("\"2.25", "\"2"), ("\"2.75", "\"2") })
         {

@@ -1,5 +1,3 @@
-using System.Text.Json;
-
 namespace FlowSim.Tests.Generated;
 
 /// <summary>A halt, an incorrect seal or a missed expectation is in the Answer, whichever set has it.</summary>
@@ -8,13 +6,14 @@ internal static class GraveProblems
     private static readonly KnownHarm[] All =
     [
         KnownHarm.Of("halt")!, KnownHarm.Of("incorrect-seal")!,
-        new("missed-expectation", "expectation.*(not met|missed)|missed.* expectation|not as expected"),
+        new("missed-expectation", "expectation.*(not met|missed)|missed.* expectation|not as expected"
+            + "|scenario fails, as .* (was missed|could not be judged)"),
     ];
 
-    /// <param name="result">The scenario in result.json.</param>
-    public static IEnumerable<string> Violations(JsonElement result, IReadOnlyList<string> answer) =>
+    /// <param name="codes">Those of the result's findings.</param>
+    public static IEnumerable<string> Violations(IEnumerable<string> codes, IReadOnlyList<string> answer) =>
         from harm in All
-        where result.Items("findings").Any(json => TextSearch.Same(json.Text("code"), harm.Code))
+        where codes.Contains(harm.Code)
         where !answer.Any(line => Tells(line, harm))
         select $"the Answer lacks its {harm.Code}";
 

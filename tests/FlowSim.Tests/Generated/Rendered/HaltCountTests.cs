@@ -17,11 +17,11 @@ public sealed class HaltCountTests
     ])));
 
     [Test]
-    public void Problems_counts_the_halts_of_the_window_and_the_later_ones_apart()
+    public void The_table_counts_the_halts_of_the_window_and_the_later_ones_apart()
     {
         int counted = Study.Value.Arm("rolling").RunsHalted.Events;
         var isLate = Study.Value.Result.PartsShown().ProblemsShown()
-            .Where(problem => problem is { Code: "halt", IsPart: false })
+            .Where(problem => problem is { Code: "halt" })
             .ToLookup(problem => problem.Label.Says("^After the counted period"),
                 problem => (problem.Place, problem.Runs));
 
@@ -36,7 +36,10 @@ public sealed class HaltCountTests
         string counted = Choices.Text(Study.Value.Arm("rolling").RunsHalted.Events);
         Assert.That(string.Join(' ', Study.Value.Parts.Answer),
             Does.StartWith($"Finalization halted in {counted} of 4 runs with rolling,")
-                .And.Contain("no node diverged; after the counted period, finalization halted in 4 of 4 runs"));
+                .And.Match("hcu[^:]*: after the counted period, finalization halted in 4 of 4 runs"));
+        Table table = Study.Value.Parts.Table!;
+        Assert.That(table.Places().Zip(table.Rows.First(row => row.Code is "divergence" or "diverged-run").Texts()),
+            Has.Member(("hcu", "0 of 4")));
     }
 
     [Test]

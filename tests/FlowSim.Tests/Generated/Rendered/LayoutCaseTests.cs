@@ -29,12 +29,10 @@ public sealed class LayoutCaseTests
             + "change: { chunks-affected: 100% }, rollout: { waves: [50%, rest], over: 1m } }");
         AnswerParts parts = answer.Parts;
 
-        Assert.That(parts.Problems!.Rows.Select(row => ProblemCounts.CodeIn(row.Label)),
-            Is.SupersetOf(answer.Result.Findings.Select(finding => finding.Code)
-                .Union(["halt", "unsealed-transactions", "divergence"])));
-        Assert.That(ResultText.Of(answer.Result).DetailParts.Blocks.RowsOf("diverged-execution-share")[1].Value,
-            Does.StartWith("≥"));
-        Assert.That(parts.Assumptions.Select(row => row.Label), Does.Contain("release"));
+        Assert.That(answer.Table.Rows.Select(row => row.Code),
+            Is.SupersetOf(["halt", "unsealed-transactions", "divergence"]));
+        Assert.That(answer.Table.RowOf("diverged-execution-share").Cells[1].Text, Does.StartWith("≥"));
+        Assert.That(parts.Assumptions.Single().Text, Does.Contain("no bug"));
     }
 
     [Test]
@@ -44,7 +42,7 @@ public sealed class LayoutCaseTests
             "decides: [wait-to-finality-p50]",
             "sweep: { cruise-ctl-max-view-duration: [400ms, 450ms, 500ms, 550ms, 600ms, 620ms, 910ms] }");
 
-        Assert.That(Cells(answer, "[off-schedule]"), Is.EqualTo(Enumerable.Repeat("2", 6).Append("0")));
+        Assert.That(Cells(answer, "off-schedule"), Is.EqualTo(Enumerable.Repeat("2", 6).Append("0")));
         Assert.That(TextSearch.Pattern(@"of (?<m>\d+) runs").Matches(answer.Text).Select(count => count.Whole("m")),
             Is.Not.Empty.And.All.EqualTo(2));
     }
@@ -52,19 +50,19 @@ public sealed class LayoutCaseTests
     [Test]
     public void Both_sets_list_their_crash_loops_beside_another_symptom()
     {
-        Assert.That(Rejoins.Value.Parts.Problems!.Sentences, Has.One.EndWith("[outage]"));
-        Assert.That(Cells(Rejoins.Value, "[crash-loop]"), Is.EqualTo((string[])["3", "0", "2"]));
+        Assert.That(Details(Rejoins.Value).Findings, Has.Some.EndWith("[outage]"));
+        Assert.That(Cells(Rejoins.Value, "crash-loop"), Is.EqualTo((string[])["3", "0", "2"]));
     }
 
     [Test]
     public void The_answer_of_one_run_has_the_pause_of_its_story() => Assert.That(
-        Run(Network, Idle, "seeds: [1]", "upgrade-study: { strategies: [hcu], rollout: { waves: 1, over: 1m } }").Text,
-        Does.Match(@"Sealing paused for (\d+) s, as planned\..* activated.* Results.* after \1 s"));
+        InDetail(Network, Idle, "seeds: [1]", "upgrade-study: { strategies: [hcu], rollout: { waves: 1, over: 1m } }"),
+        Does.Match(@"Sealing paused for (\d+) s, as planned\..* activated.* after \1 s"));
 
     [Test]
     public void A_planned_pause_does_not_hide_a_shorter_stall() => Assert.That(
-        Run(Network, Idle, "seeds: [9]", "upgrade-study: { strategies: [hcu], rollout: { waves: 1, over: 1m }, "
-            + "verifiers: by-operator, drain: { window: 40s }, operators: { downtime: 15s } }").Text,
+        InDetail(Network, Idle, "seeds: [9]", "upgrade-study: { strategies: [hcu], rollout: { waves: 1, over: 1m }, "
+            + "verifiers: by-operator, drain: { window: 40s }, operators: { downtime: 15s } }"),
         Does.Match(@"paused for \d+ s, as planned[^.]*\. Sealing stalled for (\d+) s.* stops for \1 s"));
 
     [Test]
@@ -72,10 +70,11 @@ public sealed class LayoutCaseTests
     {
         Answered answer = Rejoins.Value;
 
-        Assert.That(Cells(answer, "[halt]"), Is.EqualTo((string[])["0", "0", "1"]));
+        Assert.That(Cells(answer, "halt"), Is.EqualTo((string[])["0", "0", "1"]));
         Assert.That(answer.Result.BestInFlowGo!.Outcome, Is.EqualTo(DecisionOutcome.Inconclusive));
         Assert.That(answer.Parts.Answer, Has.None.Match(@"rolling( \(.*?\))? (leads|is best|diverges)|For rolling"));
-        Assert.That(answer.Parts.Answer, Has.One.StartsWith("No verdict").And.One.EndsWith("1 of 3 runs halted"));
+        Assert.That(answer.Parts.Answer,
+            Has.One.StartsWith("No verdict").And.One.Contains("rolling: sealing halted in 1 of 3 runs"));
     }
 
     [Test]
@@ -88,18 +87,9 @@ public sealed class LayoutCaseTests
             answer.Result.Contrasts.Where(contrast => contrast.Set.Names(rolling) || contrast.Reference.Names(rolling))
             .Select(contrast => contrast.Metric), Is.Not.Empty.And.All.EqualTo("diverged-per-node-upgrade"));
         Assert.That(answer.Result.Contrasts.Select(contrast => contrast.Metric), Has.Member("diverged-per-rejoin"));
-        Assert.That(answer.Parts.Assumptions.Single(row => row.Label is "rejoins").Text,
-            Does.Match(@"not ranked.*a median of \d+ old blocks?, vs .*7\d old blocks"));
-        Assert.That(answer.Table.Blocks.RowsOf("diverged-per-rejoin")[^1].Value, Does.Match(@"\d of \d"));
-    }
-
-    [Test]
-    public void Each_set_has_one_line_in_each_block()
-    {
-        using StringWriter output = new();
-        BlockWriter.Write(output, Rejoins.Value.Table.Blocks, 80);
-
-        Assert.That(output.ToString().Split('\n'), Has.Exactly(3).Match(@"^    rolling .*\d of \d"));
+        Assert.That(answer.Result.InDetails(),
+            Has.One.Match(@"not ranked.*a median of \d+ old blocks?, vs .*7\d old blocks"));
+        Assert.That(answer.Table.RowOf("diverged-per-rejoin").Cells[^1].Text, Does.Match(@"\d of \d"));
     }
 
     [Test]
@@ -121,8 +111,8 @@ public sealed class LayoutCaseTests
             + "change: { chunks-affected: 5%, bug: { when: cold, memory: 1, chunks-affected: 100%, share: 2%, "
             + "effect: random-result, of: { role: execution } } } }");
 
-        Assert.That(answer.Table.Blocks.RowsOf("diverged-run").Single().Value, Is.EqualTo("2 of 2"));
-        Assert.That(answer.Table.Blocks.Metrics(), Is.Not.Empty.And.No.Member("diverged-per-exposed-start"));
+        Assert.That(answer.Table.RowOf("diverged-run").Texts()[0], Is.EqualTo("2 of 2"));
+        Assert.That(answer.Metrics, Is.Not.Empty.And.No.Member("diverged-per-exposed-start"));
     }
 
     [Test]
@@ -130,10 +120,10 @@ public sealed class LayoutCaseTests
     {
         Answered answer = Run(Pipeline, Epoch, "seeds: [1]", "duration: 90s", "decides: [tx-seal-p50]",
             "sets: [{ name: shipped }, { name: quick, flags: --hotstuff-proposal-duration=100ms }]");
-        ResultBlock finality = Details(answer).Blocks.First(block => block.Title.Names("finality"));
+        Row finality = answer.Table.Rows.First(row => row.Label.Names("finality"));
         double?[] measured = [.. answer.Result.Samples.Select(sample => sample.Runs.Single()["tx-finality-p50"])];
 
-        Assert.That(finality.Rows.Select(row => row.Bar!.Value), Is.EqualTo(measured));
+        Assert.That(finality.Cells.Select(cell => cell.Value!.Value), Is.EqualTo(measured));
         Assert.That(measured[1], Is.LessThan(measured[0]!.Value));
     }
 
@@ -148,19 +138,19 @@ public sealed class LayoutCaseTests
         double? lost = answer.Result.Findings.Single(finding => finding.Code is "unsealed-transactions").Evidence.Value;
 
         Assert.That(lost, Is.InRange(0.1, 0.2));
-        Assert.That(Label(answer, "[unsealed-transactions]"), Does.StartWith("Transactions were not sealed"));
+        Assert.That(Label(answer, "unsealed-transactions"), Does.StartWith("Transactions were not sealed"));
         Assert.That(answer.Parts.Answer, Has.One.Match(@"^\d+ of [\d,]+ transactions were refused"));
     }
 
     [Test]
-    public void Results_has_ten_of_twelve_sets_and_the_details_have_all()
+    public void Twelve_sets_turn_the_table()
     {
         Answered answer = Run(Consensus, Epoch, "seeds: [1]", "duration: 30s", "warmup-views: 5",
             "decides: [wait-to-finality-p50]", "sweep: { target-view-time: "
             + Choices.List([.. Enumerable.Range(70, 12).Select(tens => $"{Choices.Text(tens)}0ms")]) + " }");
 
-        Assert.That(answer.Table.Blocks[0].Rows, Has.Count.EqualTo(10));
-        Assert.That(Details(answer).Blocks[0].Rows.Select(row => row.Key!.Set), Is.EquivalentTo(answer.Result.Sets));
+        Assert.That(answer.Parts.Table!.Arrangement, Is.EqualTo(Arrangement.RowsAcross));
+        Assert.That(answer.Table.Columns.Select(column => column.Set), Is.EquivalentTo(answer.Result.Sets));
     }
 
     [Test]
@@ -172,8 +162,8 @@ public sealed class LayoutCaseTests
             "  - { name: small-pool, pipeline: { switches: { tx-limit: 10 } } }",
             $"  - {{ name: small-collections, pipeline: {{ switches: {{ tx-limit: 50, {Cause}: 10 }} }} }}");
 
-        Assert.That(Cells(answer, "[unsealed-transactions]"), Is.EqualTo((string[])["1", "1"]));
-        Assert.That(Cells(answer, Cause), Is.EqualTo((string[])["0", "1"]));
+        Assert.That(Cells(answer, "unsealed-transactions"), Is.All.EqualTo("yes"));
+        Assert.That(Details(answer).Findings.Where(line => line.Names("small-collections")), Has.Some.Contains(Cause));
         Assert.That(Details(answer).Findings.Where(line => line.Names("small-pool")),
             Is.Not.Empty.And.None.Contains(Cause));
     }
@@ -186,7 +176,8 @@ public sealed class LayoutCaseTests
 
         Assert.That(Details(answer).Findings.Single(line => line.Names("[nodes-behind]")), Does.Contain("3 nodes"));
         Assert.That(Details(answer).Findings, Has.One.Contains("per second reached it"));
-        Assert.That(answer.Result.AssumptionRows.Single(row => row.Label is "load").Text, Does.Contain(" 3 "));
+        Assert.That(answer.Result.AssumedValues.Single(value => value.Key is "pipeline.workload.rate").Clause,
+            Does.Contain(" 3 "));
     }
 
     [Test]
@@ -212,7 +203,7 @@ public sealed class LayoutCaseTests
             "expect: [{ metric: wait-to-finality-p50, min: 2.4 }]");
 
         Assert.That(answer.Result.Decision!.Winners, Is.EqualTo((string[])["fast"]));
-        Assert.That(answer.Parts.Answer, Has.One.Match("^Not as expected: .* with fast"));
+        Assert.That(answer.Parts.Answer, Has.One.Match("^The scenario fails, as .* with fast"));
     }
 
     [Test]
@@ -223,24 +214,27 @@ public sealed class LayoutCaseTests
             "conditions: [{ name: split, liars: [{ twins: { role: consensus, count: 3 }, twin-region: eu-west-1 }], "
                 + "faults: [{ partition: [{ region: eu-west-1 }, rest], during: 20s..80s }] }]");
 
-        Assert.That(Cells(answer, "violation"), Is.EqualTo((string[])["0", "2", "0", "2"]));
-        Assert.That(answer.Parts.Problems!.Notes, Has.None.Contains("fast"));
+        Assert.That(Cells(answer, "violation"), Is.EqualTo((string[])["0", "0", "2", "2"]));
+        Assert.That(answer.Parts.Absent, Is.Empty);
         Assert.That(answer.Parts.Answer, Has.One.Match("nodes were faulty").IgnoreCase);
     }
 
-    private static Answered Run(params string[] keys) => Answered.Of(AnyStudy.FileOf(keys));
+    private static Answered Run(params string[] keys)
+    {
+        var answer = Answered.Of(AnyStudy.FileOf(keys));
+        Assert.That(TableRules.Violations(answer.Result), Is.Empty, answer.Output);
+        return answer;
+    }
+
+    /// <summary>The screen and the details, which have the whole story of a single run.</summary>
+    private static string InDetail(params string[] keys) => Answered.Of(AnyStudy.FileOf(keys), "--details").Text;
 
     private static AnswerDetails Details(Answered answer) =>
         ResultText.Of(answer.Result, new AnswerContext()).DetailParts;
 
-    private static string Label(Answered answer, string words) =>
-        answer.Parts.Problems!.Rows.Single(row => row.Label.Names(words)).Label;
+    private static string Label(Answered answer, string code) => answer.Table.RowOf(code).Label;
 
-    /// <summary>The counts in the first row of "What happened" that has some words.</summary>
-    private static string[] Cells(Answered answer, string words)
-    {
-        KeyTable problems = answer.Parts.Problems!;
-        int row = problems.Rows.Index().First(entry => entry.Item.Label.Names(words)).Index;
-        return [.. problems.Columns.Select(column => column.Cells[row].Text.Split(" of ")[0])];
-    }
+    /// <summary>The counts in a finding's row.</summary>
+    private static string[] Cells(Answered answer, string code) =>
+        [.. answer.Table.RowOf(code).Texts().Select(text => text.Split(" of ")[0])];
 }

@@ -18,8 +18,8 @@ public sealed class OtherCommandTests
 
         """;
 
-    [TestCase("robustness", "x 2 cases x", @"(?m)^  base +0/2 ")]
-    [TestCase("sensitivity", "x 2 model variants x", @"(?m)^  jitter=none ")]
+    [TestCase("robustness", "x 2 cases x", @"breaks a limit +0 of 2 ")]
+    [TestCase("sensitivity", "x 2 model variants x", @"  jitter=none\b")]
     public void A_variant_that_changed_no_run_is_not_counted(string verb, string size, string row)
     {
         using Tiny tiny = new(Study + """
@@ -30,11 +30,11 @@ public sealed class OtherCommandTests
                   - { name: idle, because: unknown, instead: [ { name: slow, processing: { execute-block: 1s } } ] }
             """);
         (_, string output, string error) = tiny.Call(verb);
-        Assert.That(output, Does.Match(size).And.Match(row).And.Not.Match("(?m)^ *idle=slow  "), error);
+        Assert.That(output, Does.Match(size).And.Match(row).And.Not.Match("  idle=slow( {2}|\\n)"), error);
     }
 
     [Test, Long]
-    public void Only_a_disturbed_condition_has_a_latency_during_the_disturbance()
+    public void Only_a_disturbed_condition_has_a_trade_off_between_its_periods()
     {
         using Tiny tiny = new(Study + """
                 duration: 4m
@@ -42,10 +42,11 @@ public sealed class OtherCommandTests
             """);
         ChartAgreement.Request(tiny);
         var answer = Divergence.Answered.Of(tiny);
-        FigureCharts charts = new(answer.Result, null);
+        StudyCharts charts = answer.Result.Charts();
 
         Assert.That(charts.TradeOffs.Single().Views.Select(view => view.Title), Is.EqualTo(["outage"]));
-        Assert.That(charts.Values!.Facets.Select(facet => facet.Title), Is.EqualTo(["base case", "outage", "outage"]));
+        Assert.That(charts.Drawing.DrawIntervals(charts.RowsOf(answer.Result.RankingMetrics))!.Facets
+            .Select(facet => facet.Title), Is.EquivalentTo(["base case", "base case", "outage", "outage"]));
         Assert.That(ChartAgreement.Of(tiny, answer.Result).SelectMany(figure => figure.Faults()), Is.Empty);
         Assert.That(answer.Output, Does.Contain("estimates.csv; figures: decides.png and 1 more; --details"));
     }

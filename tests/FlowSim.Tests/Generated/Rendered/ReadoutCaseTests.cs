@@ -14,10 +14,12 @@ public sealed class ReadoutCaseTests
     {
         Answered answer = Rejoin("50%", seeds: 12);
 
-        Assert.That(answer.Parts.Answer[0], Is.EqualTo("Nodes diverged with upgrade-first:"));
-        Assert.That(answer.Parts.Answer[1], Does.StartWith("  upgrade-first: 12 of 12 rejoins"));
-        Assert.That(answer.Parts.Answer[2], Is.EqualTo("No node diverged with catch-up-first, in 12 runs."));
-        Assert.That(answer.Table.Blocks.RowsOf("diverged-per-rejoin")[1].Verdict, Is.EqualTo("worse"));
+        Assert.That(answer.Parts.Answer[0],
+            Is.EqualTo("Nodes diverged with upgrade-first, but not with catch-up-first."));
+        Assert.That(answer.Parts.Answer[1],
+            Does.StartWith("upgrade-first: nodes diverged in 12 of 12 runs (12 of 12 rejoins)"));
+
+        Assert.That(answer.Table.RowOf("diverged-per-rejoin").Verdicts()[1], Is.EqualTo("worse"));
         Assert.That(answer.Parts.Answer, Has.None.Match("halted|cannot separate"));
     }
 
@@ -25,13 +27,12 @@ public sealed class ReadoutCaseTests
     public void A_small_risk_stands_beside_its_count_of_zero()
     {
         Answered answer = Rejoin("0.01%", seeds: 2);
-        ResultBlock rejoins = answer.Table.Blocks.Single(block => block.Title.Says("^Rejoins that diverged"));
-        string risk = rejoins.Notes.Single(note => note.Says("^Calculated risk")).Split(": ")[1];
+        string risk = answer.Result.Screen().RowOf("diverged-per-rejoin:calculated").Cells[1].Text;
 
-        Assert.That(rejoins.Rows[1].Value, Is.EqualTo("0 of 2"));
+        Assert.That(answer.Table.RowOf("diverged-per-rejoin").Cells[1].Text, Is.EqualTo("0 of 2"));
         // A minute has 75 blocks, each with only its system chunk.
         Assert.That(PrintedNumber.In(risk)[0].Value, Is.EqualTo(1 - Math.Pow(1 - 0.0001, 75)).Within(25).Percent);
-        Assert.That(answer.Parts.Answer, Has.One.EndsWith($"risk per rejoin is {risk}."));
+        Assert.That(answer.Parts.Answer, Has.One.EndsWith($"risk per rejoin is {risk} with upgrade-first."));
     }
 
     private static Answered Rejoin(string share, int seeds) => Run(Network, $"seeds: 1..{Choices.Text(seeds)}",

@@ -32,9 +32,13 @@ public sealed class BeginningTests
         PlannedRun first = Plan.Of(ShippedFile.Load($"Scenarios/Templates/{kind}.yaml"))[0];
         (code, string answer, error) = Call(["run", path, "--out", files.PathOf("results"), .. PartOf(kind, first)]);
         Assert.That((code, WithoutFlowGoNotes(error)), Is.EqualTo((ExitCode.Ok, "")));
+        OneScreen.AssertFits(answer, path, files.PathOf("results"));
         Assert.That(FindingCatalogue.All.Select(rule => rule.Code), Is.SupersetOf(OfSetUp));
-        Assert.That(OfSetUp.Where(one => answer.Contains($"[{one}]", StringComparison.Ordinal)),
-            kind is "load" ? Is.EqualTo(["overload"]) : Is.Empty, answer);
+        IEnumerable<string> codes =
+            from result in Directory.GetFiles(files.PathOf("results"), "result.json", SearchOption.AllDirectories)
+            from finding in JsonNode.Parse(File.ReadAllText(result))!["scenarios"]![0]!["findings"]!.AsArray()
+            select (string)finding!["code"]!;
+        Assert.That(OfSetUp.Intersect(codes), kind is "load" ? Is.EqualTo(["overload"]) : Is.Empty, answer);
         var baseline = first.Spec.Upgrade?.Strategy as HeightCoordinatedUpgrade;
         Assert.That(baseline?.Others?.Verification, Is.Null, "flow-go's verifiers do not stop");
     }

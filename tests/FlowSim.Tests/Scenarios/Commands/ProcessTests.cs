@@ -214,7 +214,7 @@ public sealed class ProcessTests
             "run s.yaml --out results --workers 1 --figures", tiny);
         Assert.That(error, Does.Match(@"^results/s/tiny: not written: .*\.png.*result\.json \(.+\)\n"
             + @"results/s\.html: not written \(.+\)\n$"));
-        Assert.That(output, Does.Contain("The expectation is met.").And.Contain("\n4 runs simulated, "));
+        Assert.That(output, Does.Contain("its expectation is met.").And.Contain("\n4 runs simulated, "));
         Assert.That(code, Is.EqualTo(ExitCode.InputOutputFailure));
         Assert.That(tiny.Leftovers(), Is.Empty);
     }

@@ -12,14 +12,14 @@ public sealed class LibraryTests
         ["early-node-alone"] = null,
         ["early-node-small-change"] = @"execution\s+fork",
         // The sixth node is offline from 140 to 145 s.
-        ["keys-deleted"] = @"(?s)at 14[0-5] s.*cause: missing beacon keys",
-        ["keys-required"] = "cause: a lost quorum",
+        ["keys-deleted"] = "halted at 14[0-5] s, because too few nodes had a random beacon key",
+        ["keys-required"] = "because consensus lost its quorum",
         ["keys-kept"] = null,
         ["restart-without-reset"] = null,
         ["reset-in-key-generation"] = null,
         ["reset-for-long"] = null,
         ["reset-and-one-more"] = null,
-        ["verifier-overload"] = @"\[overload\]",
+        ["verifier-overload"] = "Verification was overloaded",
         ["reported-load"] = null,
     };
 
@@ -91,6 +91,7 @@ public sealed class LibraryTests
             int code = CommandLine.Run(["run", path, "--scenario", scenario, "--seed", seed, "--workers", "1",
                 "--out", results], output, error);
             Assert.That(code, Is.Zero, error.ToString() + output);
+            OneScreen.AssertFits(output.ToString(), path, results);
             if (Documented.GetValueOrDefault(scenario) is { } said) Assert.That(output.ToString(), Does.Match(said));
             Scenario run = ShippedFile.Load(path).Scenarios
                 .Single(s => string.Equals(s.Name, scenario, StringComparison.Ordinal));

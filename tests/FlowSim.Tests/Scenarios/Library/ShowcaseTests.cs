@@ -34,7 +34,8 @@ public sealed class ShowcaseTests
 
         Assert.That(study.Pipeline!.Spec.Workload.CallsPerThousandSeconds,
             Is.EqualTo(1000 * decimal.Parse(rate, CultureInfo.InvariantCulture)));
-        Assert.That(study.StudyAssumptionRows, Has.Member(StudyAssumptions.NoBug));
+        Assert.That(Plan.OnePerSet(study).SelectMany(run => run.Spec.Upgrade!.Images, (_, image) => image.Bugs),
+            Has.All.Empty);
     }
 
     [Test]

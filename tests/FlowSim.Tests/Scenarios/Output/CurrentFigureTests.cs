@@ -66,11 +66,13 @@ public sealed class CurrentFigureTests
     [TestCase("run", "finality", "compare"), TestCase("compare", "compare", "run")]
     public void Another_commands_figure_stays_only_while_the_scenario_does(string owner, string figure, string other)
     {
-        using Tiny tiny = new();
+        // Sets without a difference have no figure of changes.
+        string text = Tiny.Text.Replace("hotstuff-min-timeout: 3s", "epoch: { target-view-time: 1s }");
+        using Tiny tiny = new(text);
         string[] files = [$"{figure}.png", $"{figure}.svg"];
         Assert.That(Drawn(tiny, owner, "--figures"), Is.SupersetOf(files));
         Assert.That(Drawn(tiny, other).Intersect(files), Is.Empty);
-        File.WriteAllText(tiny.Scenario, Tiny.Text.Replace("views: 60", "views: 65"));
+        File.WriteAllText(tiny.Scenario, text.Replace("views: 60", "views: 65"));
         Assert.That(tiny.Call(other, ["--workers", "1"]).Code, Is.Zero);
         Assert.That(tiny.DerivedFiles().Keys.Intersect([.. files, .. Both]), Is.EquivalentTo(Both));
     }

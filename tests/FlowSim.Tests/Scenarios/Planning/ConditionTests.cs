@@ -71,7 +71,7 @@ public sealed class ConditionTests
         using Tiny tiny = new(Text);
         foreach (string verb in (string[])["run", "compare"])
         {
-            Assert.That(tiny.Call(verb).Output, Does.Match(@"(?s)\(base case\).*\(one-away\).*\(behind\)\n"));
+            Assert.That(tiny.Call(verb).Output, Does.Match(@"\n +base case +one-away +behind\n"));
             Assert.That(tiny.Result().All("estimates").Where(one => one.Part("versusBaseCase") is not null)
                 .Select(one => one.Text("condition")), Does.Contain("one-away").And.Contain("behind"));
         }

@@ -92,15 +92,17 @@ public sealed class MapTests
                     "map.md", "map.png", "map.svg", "result.json", "run.png", "run.svg",
                     "runs.csv",
                 }));
-            Assert.That(output, Does.Match(@"base +2/2 \(16-100%\) .* 0/2 \(0-84%\)\n"));
-            Assert.That(tiny.PartsShown().AffectedBy("halt"), Is.EqualTo(["base+offline-35: 2", "slow+offline-35: 2"]));
+            Assert.That(output, Does.Match(@":within-limits\]( +2 of 2 +2 of 2 +0 of 2){2}\n")
+                .And.Match(@"95% CI( +16-100% +16-100% +0-84%){2}\n"));
+            Assert.That(tiny.PartsShown().AffectedBy("halt"),
+                Has.Length.EqualTo(2).And.All.Match(@"^35\s% timeout (base|slow): 2$"));
             string table = File.ReadAllText(Path.Combine(tiny.Derived, "map.md"));
             Assert.That(table, Does.Match(@"\| base +\| 0 % +\| 2 of 2 \| 100 % \[16–100 %\] +\| 0 +\| 0 +\|"));
             // Two thirds are needed; nothing ends without them.
             Assert.That(table, Does.Match(@"\| slow +\| 35 % +\| 0 of 2 \| 0 % \[0–84 %\] +\| 0 +\| 0 +\| ≥ "));
             Assert.That(File.ReadLines(Path.Combine(tiny.Derived, "map.csv")).Count(), Is.EqualTo(7));
             Assert.That(File.ReadAllText(Path.Combine(tiny.Derived, "map.svg")), Does.Match(@"\t(\d+) of \1\n")
-                .And.Contain("offline (share of the nodes)"));
+                .And.Contain("by offline"));
         }
     }
 

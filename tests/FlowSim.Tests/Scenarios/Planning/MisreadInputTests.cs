@@ -25,7 +25,7 @@ public sealed class MisreadInputTests
     {
         static PlannedRun With(string ends) => SomeStudy.Runs($"{Hcu}, verifier-restarts: {{ {ends} }}")[0];
         Assert.That(With(written).Id, Is.EqualTo(With(meant).Id));
-        Assert.That(With(written).Scenario.StudyAssumptions, Has.One.Contain(premise));
+        Assert.That(AssumedValues.Sentences([With(written)]), Has.One.Contain(premise));
     }
 
     [TestCase("sweep: { hotstuff-min-timeout: [1s, 1.5s 2s, 3s] }", "'1.5s 2s' is read as one value, 3.5s;")]
@@ -62,7 +62,7 @@ public sealed class MisreadInputTests
         ModelVariants varied = new(file, file.Scenarios[0]);
         Assert.That(varied.Names, Is.EqualTo(
             ["emergency-sealing=on", "build-collection=grows-with-load", "build-collection=700ms"]));
-        (_, RichText? skipped) = SensitivityTopic.ListNotVaried(varied.NotVaried, varied.NotApplicable).Single();
-        Assert.That(skipped?.Text, Does.EndWith("do not fit this network: emergency-sealing=fifth."));
+        RichText skipped = SensitivityTopic.ListNotVaried(varied.NotVaried, varied.NotApplicable).Single();
+        Assert.That(skipped.Text, Does.EndWith("do not fit this network: emergency-sealing=fifth."));
     }
 }

@@ -152,13 +152,14 @@ public sealed class UsualApprovalsTests
             Is.Zero);
     }
 
-    [TestCase("", "without verifiers: 1 of 9.")]
-    [TestCase(RequireFromStart, "All consensus nodes require approvals")]
-    [TestCase(AllRequire, "All consensus nodes require approvals")]
-    [TestCase($"sets: [ {{ name: a }}, {{ name: b, {AllRequire} }} ]", "1 of 9 (in a) or 0 of 9 (in b)")]
-    public void The_assumptions_count_the_nodes(string keys, string expected) => Assert.That(
-        ScenarioAssumptions.List(Written.Load(Text(keys)).Scenarios[0], conditions: [], release: [])
-            .Single(row => row is { Label: "sealing", IsStatedInFile: false }).Text, Does.Contain(expected));
+    [TestCase("", true)]
+    [TestCase(RequireFromStart, false)]
+    [TestCase(AllRequire, false)]
+    [TestCase($"sets: [ {{ name: a }}, {{ name: b, {AllRequire} }} ]", true)]
+    public void The_assumptions_count_the_nodes(string keys, bool hasAny) => Assert.That(
+        AssumedValues.In(Plan.Of(Written.Load(Text(keys) + "\n    decides: [tx-seal-p50]\n")))
+            .Select(value => value.Clause),
+        Has.Exactly(hasAny ? 1 : 0).Contains("but 1 of 9 consensus nodes seals without"));
 
     [Test]
     public void Adopting_approvals_takes_their_flag()

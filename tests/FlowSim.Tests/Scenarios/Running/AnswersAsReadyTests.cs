@@ -82,10 +82,11 @@ public sealed class AnswersAsReadyTests
         (int code, string output, _) = tiny.AsTyped("run", "--workers", "1");
         Assert.That(code, Is.EqualTo(ExitCode.ExpectationMissed));
         string[] answers = Regex.Split(output, @"\n\n(?=\w+: Does it run\?|\d+ runs simulated)");
-        Assert.That(answers[0], Does.Contain("finality latency").And.Contain("\nWhat happened"));
-        Assert.That(answers[1], Does.StartWith("allowed: Does it run?\n").And.Contain("[halt]"));
-        Assert.That(answers[2], Does.StartWith("missed: Does it run?\n").And.Contain("[missed-expectation]"));
-        Assert.That(answers[3], Does.StartWith("halted: Does it run?\n").And.Contain("[halt]"));
+        Assert.That(answers[0], Does.Contain("finality latency").And.Contain("\nNo run had a stall"));
+        const string HaltRow = @"\n  Finalization halted +yes +no\n";
+        Assert.That(answers[1], Does.StartWith("allowed: Does it run?\n").And.Match(HaltRow));
+        Assert.That(answers[2], Does.StartWith("missed: Does it run?\n").And.Match(@"\n  Expect .*, missed\n"));
+        Assert.That(answers[3], Does.StartWith("halted: Does it run?\n").And.Match(HaltRow));
         Assert.That(output, Does.EndWith($"Report: {Path.Combine(tiny.Results, "s.html")}\n"));
         Assert.That(tiny.AsTyped("run", "--scenario", "halted").Output, Does.StartWith(answers[3] + "\n\n"));
 

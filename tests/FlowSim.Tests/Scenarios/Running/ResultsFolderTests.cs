@@ -68,7 +68,7 @@ public sealed class ResultsFolderTests
         Directory.CreateDirectory(Path.Combine(tiny.Derived, "runs.csv", "in the way"));
         (int code, string output, string error) = tiny.Run();
         Assert.That(code, Is.EqualTo(ExitCode.InputOutputFailure));
-        Assert.That(output, Does.Contain("\n  Mean view time (margin "));
+        Assert.That(output, Does.Contain("\n  Mean view time [mean-view-time]"));
         Assert.That(error, Does.StartWith($"{tiny.Derived}: not written: runs.csv ("));
         Assert.That(error.Split('\n'), Has.Length.EqualTo(2));
         Assert.That(File.Exists(Path.Combine(tiny.Derived, "summary.md")), Is.True);

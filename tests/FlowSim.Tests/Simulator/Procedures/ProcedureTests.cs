@@ -74,8 +74,7 @@ public sealed class ProcedureTests
 
         using Tiny tiny = new(Scripted());
         Assert.That(Wording.Flat(With(Slow, () => tiny.AsTyped("run", "--workers", "1")).Output),
-            Does.Match(@"procedure overran \(by up to 17\d s\)").And.Contain("Every stall ended")
-                .And.Not.Contain("the halt"));
+            Does.Match(@"procedure overran \(by up to 17\d s\)").And.Not.Match("did not resume|the halt"));
 
         static Steps Slow(Operators operators)
         {

@@ -62,8 +62,7 @@ public sealed class RuleReportTests
     {
         ScenarioResult result = Simulate.Yaml(SomeRules.Scenario("sets: [ { name: a }, { name: b, rules: "
             + "{ broadcast-qc: true } }, { name: c, rules: { leaders: reputation } } ]")).Scenarios[0];
-        Assert.That(ResultBlocks.Details(result).Blocks.SelectMany(block => block.Rows, (_, row) => row.Key),
-            Has.Member(new EstimateKey("lost-views", "c", result.Conditions[0])));
+        Assert.That(result.Whole().RowOf("lost-views").Cells[2].Value, Is.Not.Null);
     }
 
     private sealed class AntiWindup : IViewTimeRule

@@ -28,9 +28,8 @@ public sealed class RuleRolloutTests
             Is.EqualTo(((bool, int, int)[])[(true, 2, 2), (false, 2, 0)]));
         Assert.That(result.Answer, Does.StartWith("The new rules (not in flow-go) need a protocol version"));
         Assert.That(result.PrimaryMetrics, Is.EquivalentTo((string[])["leader-disputes", "halted"]));
-        Assert.That(ResultText.Of(result).Tables[0].Rows.Select(row => row.Take(3)),
-            Is.EqualTo((string[][])
-                [["rolling (not in flow-go)", "2/2", "2/2"], ["protocol-version (not in flow-go)", "0/2", "0/2"]]));
+        foreach (string code in (string[])["rule-rollout:dispute", "divergence"])
+            Assert.That(result.Screen().RowOf(code).Texts(), Is.EqualTo(["2 of 2", "0 of 2"]));
         Detector[][] found = [.. result.Divergence!.Arms.Select(arm =>
             arm.Cases.Select(windowed => windowed.Case.Divergence?.DetectedBy)
                 .OfType<Detector>().Distinct().ToArray())];

@@ -144,17 +144,17 @@ public sealed class StudyBugTests
             """);
         ComposedAnswer answer = ResultText.Of(result);
 
-        ResultBlock[] blocks =
-            [.. answer.Parts.Results!.Blocks.Where(block => block.Rows[0].Key!.Metric is "halt-or-incorrect-seal")];
-        Assert.That(blocks[0].Rows.Select(row => row.Label), Is.EqualTo(["plain", "canary"]));
-        Assert.That(blocks.Select(block => block.Title.Split('(', ')')[1]), Is.EqualTo(["no bug", "change", "cache"]));
-        Assert.That(blocks.Select(block => block.Rows[0].Bar!.Value), Is.EqualTo([0, 1, 1]));
-        Assert.That(blocks.Select(block => block.Rows[1].Bar!.Value), Is.All.Zero);
+        Table table = answer.DetailParts.Table!;
+        Assert.That(table.Places(), Is.EqualTo(
+            ["plain no bug", "canary no bug", "plain change", "canary change", "plain cache", "canary cache"]));
+        Assert.That(table.RowOf("halt-or-incorrect-seal").Cells.Select(cell => cell.Value!.Value),
+            Is.EqualTo([0, 0, 1, 0, 1, 0]));
         Assert.That(result.Divergence!.Arms.Where(arm => arm.Set is "canary")
             .Select(arm => arm.Exposure!.DivergedPerUpgrade.Value), Is.EqualTo([0, 1, 1]));
-        Assert.That(new BugOverview(result).Chart.Cells.Select(cell => cell.Text), Is.SupersetOf(["2 of 2", "0 of 2"]));
+        Assert.That(((DivergencePicture)result.Picture()!).Groups.Select(group => group.Rows.Count),
+            Is.EqualTo([2, 2, 2]));
         Assert.That(answer.Failures, Has.Some.Contain("so the health gate stopped the rollout in 2 of 2 runs"));
-        Assert.That(answer.Parts.Assumptions.Single(row => row.Label is "cache").Text, Does.Contain("7.2 s"));
+        Assert.That(result.InDetails(), Has.Some.Contains("7.2 s"));
     }
 
     /// <summary>Both plans fail in every run: one halts before it can seal anything, and the other seals.</summary>
@@ -197,8 +197,8 @@ public sealed class StudyBugTests
         "once a process has run for 100 blocks, in both images (verifiers do not share it)")]
     [TestCase("chunks-affected: 1%, share: 0.4", "with a 40% chance per node and chunk")]
     public void The_answer_states_the_bug(string bug, string expected) =>
-        Assert.That(Runs(Study(bug, "[1]", "rollout: { over: 1m }"))[0].Scenario.StudyAssumptionRows
-            .Single(assumption => assumption.Label is "bug").Text, Does.Contain(expected));
+        Assert.That(Runs(Study(bug, "[1]", "rollout: { over: 1m }"))[0].Scenario.StudyAssumptions,
+            Has.One.Contains(expected));
 
     [TestCase("memory: 20", "add 'when: cold' or 'when: warm'")]
     [TestCase("when: hot", "cold")]
@@ -248,10 +248,8 @@ public sealed class StudyBugTests
     {
         ScenarioResult result = Result(Study(null, "1..3", "rollout: { over: 1m }, restarts: { every: 5m }"));
 
-        Assert.That(ResultText.Of(result).Parts.Assumptions.Single(row => row.Label is "divergence").Text,
-            Does.Contain("zero by construction").And.Contain("no bug"));
+        Assert.That(ResultText.Of(result).Parts.Assumptions.Single().Text, Does.Contain("no bug"));
         Assert.That(DivergenceTable.Build(result.Divergence!).Notes, Has.Some.Contain("assuming no bug"));
-        Assert.That(new DivergenceOverview(result).Chart.Notes, Has.One.EndWith("by construction, assuming no bug."));
     }
 
     private static string Study(

@@ -99,7 +99,8 @@ internal static class NetworkFormat
     { DefaultInWords = "1ms, an assumption" };
 
     private static readonly Field<long> Proposal = new("proposal", Applies.WithBandwidth, Scalars.Size,
-        "Size of a proposal, including header, certificates and payload.", isRequired: true);
+        "Size of a proposal, including header, certificates and payload.", isRequired: true)
+    { Assumption = Assumes.ProposalSize };
 
     private static readonly Field<long> Vote = new("vote", Applies.WithBandwidth,
         Scalars.Size, "Size of a vote.", isRequired: true);

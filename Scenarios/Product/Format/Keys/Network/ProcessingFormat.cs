@@ -66,7 +66,7 @@ internal static class ProcessingFormat
         OptionalCost("load-state", Applies.WithStateLoading,
             "Time for an execution node to load its state after a restart. A ledger service needs it only after a "
                 + "restore, a copied or lost disk, or a rollback.",
-            spec => spec.LoadState, (spec, cost) => spec with { LoadState = cost }),
+            spec => spec.LoadState, (spec, cost) => spec with { LoadState = cost }, Assumes.LoadState),
         OptionalCost("reach-ledger", Applies.WithLedgerService,
             "Time for an execution node to reconnect to its ledger service after a restart.",
             spec => spec.ReachLedger, (spec, cost) => spec with { ReachLedger = cost }),
@@ -82,8 +82,9 @@ internal static class ProcessingFormat
     public static readonly Section<ProcessingSpec> Section = Settings.Section("processing", [Cores, .. Costs]);
 
     private static Setting<ProcessingSpec, Quantiles> OptionalCost(string key, KeyCondition applies, string description,
-        Func<ProcessingSpec, Quantiles> get, Func<ProcessingSpec, Quantiles, ProcessingSpec> set) =>
-        Settings.Optional(key, applies, Distributions.OfDurations, description, get, set);
+        Func<ProcessingSpec, Quantiles> get, Func<ProcessingSpec, Quantiles, ProcessingSpec> set,
+        KeyAssumption? assumption = null) =>
+        Settings.Optional(key, applies, Distributions.OfDurations, description, get, set, assumption: assumption);
 
     private static Setting<ProcessingSpec, Quantiles> RequiredCost(string key, KeyCondition applies, string description,
         Func<ProcessingSpec, Quantiles> get, Func<ProcessingSpec, Quantiles, ProcessingSpec> set) =>

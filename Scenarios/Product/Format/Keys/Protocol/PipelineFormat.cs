@@ -141,7 +141,7 @@ internal static class WorkloadFormat
     [
         Settings.Required("rate", Applies.Always, Scalars.Real(0, 1_000_000),
             "Requests per second, summed over all access nodes.", work => work.CallsPerThousandSeconds / Thousand,
-            (work, rate) => work with { CallsPerThousandSeconds = (long)Math.Round(rate * Thousand) }),
+            (work, rate) => work with { CallsPerThousandSeconds = (long)Math.Round(rate * Thousand) }, Assumes.Load),
         Arrivals, Burst,
         Settings.Optional("size", Applies.WithClientTransactions, Scalars.Size,
             "Size of a transaction. Access nodes refuse more than 1.5 MB.",

@@ -74,7 +74,8 @@ internal static class PipelineSwitches
                 [("in-process", LedgerPlace.InProcess), ("service", LedgerPlace.Service)]),
             "Where an execution node keeps its state; this determines how long a restart takes.",
             spec => spec.Execution.Ledger,
-            (spec, place) => spec with { Execution = spec.Execution with { Ledger = place } }),
+            (spec, place) => spec with { Execution = spec.Execution with { Ledger = place } },
+            assumption: Assumes.Ledger),
         Settings.Optional("script-heights", Applies.WithAnyScripts, Scalars.WholeNumberIn(1, 1_000_000),
             "How many heights below the latest sealed block a script can read the state, for clients and for the DKG: "
             + "about 100 on an execution node, any number on an indexing access node.",

@@ -18,7 +18,7 @@ internal static class RecoveryFormat
     internal static readonly Field<SimDuration> AlertAfter = new("for", Applies.Always,
         Scalars.Duration(SimDuration.FromSeconds(10), Month),
         "How long the stall must last before the alert fires. ASSUMPTION.", defaultText: "5m")
-    { Label = "Alert after" };
+    { Label = "Alert after", Assumption = Assumes.AlertAfter };
 
     internal static readonly Field<Quantiles> Diagnosis = new("diagnosis", Applies.Always,
         Distributions.OfLongDurations,
@@ -26,6 +26,7 @@ internal static class RecoveryFormat
     {
         DefaultInWords = "lognormal, median 30m, sigma 0.8",
         Default = "{ lognormal: { median: 30m, sigma: 0.8 } }",
+        Assumption = Assumes.Diagnosis,
         Label = "Diagnosis time",
         Range = new("diagnosis", "the diagnosis time", Factor: 3, Order: 11),
     };

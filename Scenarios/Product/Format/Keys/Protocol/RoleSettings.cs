@@ -35,7 +35,8 @@ internal static class RoleSettings
         SealingSetting(ApprovalsFormat.RequiredKey, Applies.Always, Scalars.WholeNumberIn(0, 1_000),
             "Approvals that each chunk needs for a seal; at most chunk-alpha. Any written value, even 1, overrides "
             + "'without-approvals'.",
-            spec => spec.RequiredApprovals, (spec, value) => spec with { RequiredApprovals = (int)value }),
+            spec => spec.RequiredApprovals, (spec, value) => spec with { RequiredApprovals = (int)value },
+            Assumes.Approvals),
         SealingSetting("max-seal-per-block", Applies.Always, Count, "Most seals in a block.",
             spec => spec.MaxSeals, (spec, value) => spec with { MaxSeals = (int)value }),
         SealingSetting("max-guarantee-per-block", Applies.Always, Count, "Most collection guarantees in a block.",
@@ -185,9 +186,10 @@ internal static class RoleSettings
             .Select(setting => $"--{prefix}{setting.Field.Key}={setting.TextIn(spec)}");
 
     private static Setting<PipelineSpec, T> SealingSetting<T>(string key, KeyCondition applies, YamlShape<T> shape,
-        string description, Func<SealingSpec, T> get, Func<SealingSpec, T, SealingSpec> set) =>
+        string description, Func<SealingSpec, T> get, Func<SealingSpec, T, SealingSpec> set,
+        KeyAssumption? assumption = null) =>
         Settings.Optional(key, applies, shape, description, spec => get(spec.Sealing),
-            (spec, value) => spec with { Sealing = set(spec.Sealing, value) });
+            (spec, value) => spec with { Sealing = set(spec.Sealing, value) }, assumption: assumption);
 
     private static Setting<PipelineSpec, T> VerifierSetting<T>(string key, KeyCondition applies, YamlShape<T> shape,
         string description, Func<VerificationSpec, T> get, Func<VerificationSpec, T, VerificationSpec> set) =>

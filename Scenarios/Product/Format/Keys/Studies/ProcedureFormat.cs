@@ -86,6 +86,7 @@ internal static class ProcedureFormat
         "Under hcu, each verification node restarts with the new image at a random time in this period. It is real "
             + "time, and never compressed.")
     {
+        Assumption = Assumes.VerifierRestarts,
         Range = new("verifier-restarts", "the period of the verifiers' restarts", Factor: 3, Order: 10,
             RangeKind.VerifierPeriod),
     };

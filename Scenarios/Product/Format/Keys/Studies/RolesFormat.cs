@@ -41,7 +41,7 @@ internal static class RolesFormat
         + "protocol-version and when-ready need all, and the other strategies need execution and verification. "
         + "execution-and-verification: those two under hcu, as in Flow's guide, and all under other strategies.",
         defaultText: "all")
-    { Alias = "roles", Label = "Roles" };
+    { Alias = "roles", Label = "Roles", Assumption = Assumes.OtherRoles };
 
     /// <summary>Rejects roles without which a strategy of the study cannot work.</summary>
     public static void RejectMissing(WrittenStudy study)

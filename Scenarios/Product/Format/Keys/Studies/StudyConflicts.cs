@@ -4,7 +4,7 @@ namespace FlowSim.Scenarios.Format;
 
 /// <summary>An <c>upgrade-study</c> rewritten as an ordinary scenario.</summary>
 /// <param name="Scenario">The scenario with the study replaced by the keys that it expands to.</param>
-/// <param name="Details">What it assumes beyond its <see cref="Assumptions"/>, in paragraphs.</param>
+/// <param name="Details">What it assumes, in paragraphs.</param>
 /// <param name="Notes">Where the expansion had to deviate from the study.</param>
 /// <param name="Activation">When the new rules are planned to take effect, in simulated time.</param>
 internal sealed record ExpandedStudy(
@@ -22,8 +22,8 @@ internal sealed record ExpandedStudy(
     /// <summary>What converts the stalls of each set to real time; null without time compression.</summary>
     public IReadOnlyDictionary<string, Analysis.Measures.RealClock>? Clocks { get; init; }
 
-    /// <summary>What the study assumes, sentence by sentence.</summary>
-    public IReadOnlyList<Analysis.Result.AssumptionRow> Assumptions { get; init; } = [];
+    /// <summary>Whether it has fewer nodes than the profile in a role with quorums.</summary>
+    public bool IsScaledDown { get; init; }
 
     /// <summary>Whether the release changes consensus rules but no execution result.</summary>
     public bool ChangesOnlyRules { get; init; }

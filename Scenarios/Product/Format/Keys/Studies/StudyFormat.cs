@@ -37,6 +37,7 @@ internal static class StudyFormat
         ShareFormat.OfChunks,
         "Share of chunks whose result the new rules change.", defaultText: "1%")
     {
+        Assumption = Assumes.ChangedChunks,
         Label = "Chunks affected",
         SliderStops = ShareFormat.ChunkSliderStops,
         Range = new("chunks-affected", "the share of affected chunks", Factor: 10, Order: 1),
@@ -45,7 +46,7 @@ internal static class StudyFormat
 
     private static readonly Field<StudyBug?> Bug = new("bug", Applies.InExecutingImage,
         OrNone("{ chunks-affected: 0.3% }", StudyBugFormat.Section), "A bug in the release.", defaultText: "none")
-    { NoEstimateIf = bug => bug is not null };
+    { Assumption = Assumes.Bug, NoEstimateIf = bug => bug is not null };
 
     private static readonly Field<bool> IsPatchRelease = new("release", Applies.UnderBeacons,
         Choices.Define("a kind of release", [("minor", false), ("patch", true)]),
@@ -69,6 +70,7 @@ internal static class StudyFormat
         new Field<SimDuration>("every", Applies.Always, RestoreFormat.Interval,
             "Mean time between two restores of one node.", defaultText: "1h")
         {
+            Assumption = Assumes.RestoreRate,
             Alias = "restores-every",
             Label = "Restore every",
             SliderStops = IntervalSliderStops,
@@ -78,6 +80,7 @@ internal static class StudyFormat
         new Field<(SimDuration, SimDuration)>("backup-age", Applies.Always, RestoreFormat.Ages,
             "Age of the backup, uniformly distributed over the range.", defaultText: "1m..6m")
         {
+            Assumption = Assumes.BackupAge,
             Label = "Backup age",
             SliderStops = $"10s 30s {TimeSliderStops}",
             Range = new("backup-age", "the backup age", Factor: 10, Order: 3, RangeKind.BackupAge),
@@ -102,7 +105,10 @@ internal static class StudyFormat
 
     private static readonly Field<long> OnOldImage = new("on-old-image", Applies.Always, ShareFormat.Share,
         "Probability that a joiner arrives with the old image.", defaultText: "50%")
-    { Range = new("joiner-image", "the joiners' image", Factor: 1, Order: 7, RangeKind.Images) };
+    {
+        Assumption = Assumes.JoinersImage,
+        Range = new("joiner-image", "the joiners' image", Factor: 1, Order: 7, RangeKind.Images),
+    };
 
     private static readonly ScalarShape<SimDuration> Period =
         Scalars.Duration(Second, SimDuration.FromSeconds(360 * 86_400));
@@ -127,6 +133,7 @@ internal static class StudyFormat
         new Field<Quantiles>("downtime", Applies.WithDowntime, Distributions.OfLongDurations,
             "How long a node is offline for an upgrade, restart or restore.", defaultText: "10s")
         {
+            Assumption = Assumes.Downtime,
             Label = "Node downtime",
             Range = new("downtime", "the downtime", Factor: 3, Order: 8),
             CompressionFloor = SimDuration.FromSeconds(10),
@@ -134,6 +141,7 @@ internal static class StudyFormat
         new Field<Quantiles>("swap-delay", Applies.WithSwaps, Distributions.OfLongDurations,
             "From the exit of a node that is too old to its start with the new image.", defaultText: "20s")
         {
+            Assumption = Assumes.SwapDelay,
             Label = "Swap delay",
             Range = new("swap-delay", "the swap delay", Factor: 3, Order: 9),
             CompressionFloor = SimDuration.FromSeconds(20),

@@ -35,7 +35,11 @@ internal static class StudyRolloutFormat
 
     private static readonly Field<long> MaxOffline = new("max-offline", Applies.WithWaves, ShareFormat.Share,
         "Share of a role's weight that the rollout takes offline at a time; at least one node. Writing it also changes "
-            + "the default of 'wait-for'.", defaultText: "25%");
+            + "the default of 'wait-for'.", defaultText: "25%")
+    { Assumption = Assumes.MaxOffline };
+
+    /// <summary>The default of <c>max-offline</c>, in millionths.</summary>
+    public static readonly long DefaultMaxOffline = MaxOffline.Read(Yaml.Word(MaxOffline.Default!));
 
     private static readonly Field<long> MissedWaveChance = new("never", Applies.WithWaves, ShareFormat.Share,
         "Probability that a node misses its wave and still runs the old image at activation. Under rolling, 100% "

@@ -142,11 +142,13 @@ internal static class ImageFormat
             "an image behaviour", [BehaviourName, Sensitivity, SystemChunk, DifferenceFormat.Key, .. Conditions],
             ReadBehaviour), 0, 100),
         "How the image executes and verifies chunks. The first matching entry applies, but under compiled-height and "
-        + "compiled-time all do. Without one, the image keeps the original rules.");
+        + "compiled-time all do. Without one, the image keeps the original rules.")
+    { Assumption = Assumes.ChangedChunks };
 
     private static readonly Field<IReadOnlyList<WrittenBug>> Bugs = new("bugs", Applies.InExecutingImage,
         new ListShape<WrittenBug>("a list of bugs", BugFormat.Section, 0, 100),
-        "Bugs: unintended deviations from the image's behaviours. The correct result is computed without them.");
+        "Bugs: unintended deviations from the image's behaviours. The correct result is computed without them.")
+    { Assumption = Assumes.Bug };
 
     private static readonly Field<IReadOnlyList<MessageFormat>> Messages = new("messages", Applies.WithSenders,
         WireFormat.Shape,

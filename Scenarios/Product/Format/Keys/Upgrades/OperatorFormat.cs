@@ -26,7 +26,7 @@ internal static class OperatorFormat
     private static readonly Field<Quantiles> Downtime = new("downtime", Applies.WithDowntime,
         Distributions.OfLongDurations,
         "Time from a process's exit to its next start. ASSUMPTION.")
-    { DefaultInWords = "lognormal, median 2m, sigma 0.5" };
+    { DefaultInWords = "lognormal, median 2m, sigma 0.5", Assumption = Assumes.Downtime };
 
     private static readonly IReadOnlyList<Field<Quantiles>> DowntimeByRole = FieldPerRole<Quantiles>(
         "downtime", Distributions.OfLongDurations, "Downtime for this role.", "the value of 'downtime'",
@@ -40,7 +40,7 @@ internal static class OperatorFormat
         Distributions.OfLongDurations,
         "Response time of an available operator: from the exit of an outdated node to its start with the newest "
         + "release, or from the publication of a spork's root snapshot to the start. ASSUMPTION.")
-    { DefaultInWords = "lognormal, median 5m, sigma 0.6" };
+    { DefaultInWords = "lognormal, median 5m, sigma 0.6", Assumption = Assumes.SwapDelay };
 
     private static readonly Field<long> AsleepChance = new("asleep", Applies.Always, Scalars.Percent,
         "Probability that the operator is unavailable at that time.")

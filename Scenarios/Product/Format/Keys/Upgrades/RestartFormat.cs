@@ -63,6 +63,7 @@ internal static class RestartFormat
         $"A node's mean time online between two restarts. {OncePerUpgrade}: each node goes offline once, and returns "
             + "at the activation, so that it is behind by the whole time of 'for'.", defaultText: "30m")
     {
+        Assumption = Assumes.RestartRate,
         Alias = "restarts-every",
         Label = "Restart every",
         SliderStops = StudyFormat.IntervalSliderStops,
@@ -107,7 +108,12 @@ internal static class RestartFormat
             + "its operator upgrades it first, so it applies the new rules to the blocks that it missed. "
             + "image-on-disk: unless the new image is staged, it catches up with the old one, stops at the height and "
             + "is upgraded.", defaultText: ImageOnDisk)
-    { Alias = "returns-with", Label = "Returns with", Synonyms = ["image", "returns-on"] };
+    {
+        Assumption = Assumes.ReturnsWith,
+        Alias = "returns-with",
+        Label = "Returns with",
+        Synonyms = ["image", "returns-on"],
+    };
 
     public static readonly Field<StudyRestarts?> InStudy = new(Name, Applies.Always,
         StudyFormat.OrNone("{ every: 30m }",

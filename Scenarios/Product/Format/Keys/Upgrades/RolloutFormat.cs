@@ -45,7 +45,8 @@ internal static class RolloutFormat
 
     private static readonly Field<long> MaxOffline = new("max-offline", Applies.Always, Scalars.Percent,
         "Share of a role's weight that the rollout may take offline at a time; at least one node.",
-        defaultText: "no limit");
+        defaultText: "no limit")
+    { Assumption = Assumes.UnlimitedWaves };
 
     /// <summary>Whether a rollout waits for nodes to catch up.</summary>
     internal static readonly Field<bool> WaitFor = new("wait-for", Applies.WithWaves,

@@ -22,11 +22,13 @@ internal static class RunbookFormat
 
     private static readonly Field<SimDuration> FixAfter = new("fix-after", Applies.Always,
         Scalars.Duration(SimDuration.Zero, MaxDelay),
-        "Time from the diagnosis of a bug to the fixed release. ASSUMPTION.", defaultText: "2h");
+        "Time from the diagnosis of a bug to the fixed release. ASSUMPTION.", defaultText: "2h")
+    { Assumption = Assumes.FixAfter };
 
     private static readonly Field<SimDuration> SporkAfter = new("spork-after", Applies.Always,
         Scalars.Duration(SimDuration.Zero, MaxDelay),
-        "Time from the decision to spork until operators have the new root. ASSUMPTION.", defaultText: "150m");
+        "Time from the decision to spork until operators have the new root. ASSUMPTION.", defaultText: "150m")
+    { Assumption = Assumes.SporkAfter };
 
     private static readonly Field<bool> SealWithoutApprovals = new("seal-without-approvals", Applies.Always,
         Scalars.Truth,

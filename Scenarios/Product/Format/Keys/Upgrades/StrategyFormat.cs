@@ -116,6 +116,7 @@ internal static class StrategyFormat
         "When the new rules apply: when-known, once a node knows that the boundary has passed, as in flow-go's "
         + "code; at-height, from the boundary on, as its comments describe.")
     {
+        Assumption = Assumes.Flips,
         DefaultInWords = "when-known",
         Gaps =
         [
@@ -290,7 +291,7 @@ internal static class SporkFormat
         Scalars.Duration(SimDuration.Zero, Year),
         "For a spork: the time from the stop until the new root snapshot is available. The swap-delay under "
         + "'operators' is added for each node.")
-    { DefaultInWords = "0s" };
+    { DefaultInWords = "0s", Assumption = Assumes.SporkPreparation };
 
     public static readonly Field<SimDuration> InStudy = new("spork-preparation", Applies.UnderSpork,
         Scalars.Duration(SimDuration.Zero, SimDuration.FromSeconds(30 * 86_400)),
@@ -298,7 +299,12 @@ internal static class SporkFormat
         + "the state's migration. Each node then bootstraps after its 'swap-delay'. ASSUMPTION: the default is the "
         + "downtime of mainnet's spork of 2023-11-08; later ones took up to 19 h, and 30 min are planned.",
         defaultText: "150m")
-    { Label = "Spork preparation", SliderStops = "1m 5m 10m 30m 1h 150m 4h 8h 24h", HasSliderOnlyIfWritten = true };
+    {
+        Assumption = Assumes.SporkPreparation,
+        Label = "Spork preparation",
+        SliderStops = "1m 5m 10m 30m 1h 150m 4h 8h 24h",
+        HasSliderOnlyIfWritten = true,
+    };
 
     /// <summary>The spork's keys, which no other strategy uses.</summary>
     public static readonly IReadOnlyList<Field> Fields = [Image, At, Preparation];

@@ -42,5 +42,5 @@ internal static class Disturbed
         result.Find(metric, set)!.VersusBaseline!;
 
     public static IEnumerable<string> Titles(this ScenarioResult result) =>
-        result.Parts().Results!.Blocks.Select(block => block.Title);
+        result.Whole().MetricRows().Select(row => row.Label);
 }

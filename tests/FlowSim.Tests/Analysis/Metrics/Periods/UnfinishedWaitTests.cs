@@ -36,7 +36,7 @@ public sealed class UnfinishedWaitTests
         Assert.That(points[100 / seconds] is { Value: < 5, Unfinished: 0.5, DroppedRuns: 1 });
     }
 
-    private static TimeChart Chart(params string[] keys) => ChangeChart.Build(Simulated(keys))!.Conditions[0];
+    private static TimeChart Chart(params string[] keys) => Simulated(keys).Charts().Latency!.Conditions[0];
 
     private static double[][] Points(TimeChart chart) =>
         [.. chart.Lines.SelectMany(line => line.Points).OrderBy(point => point[0])];

@@ -56,9 +56,8 @@ public sealed class BaselineDecisionTests
     {
         string[] answer = Answer(Result(Noisy("today", 3, 0.01), Noisy("low-ki", 2.4, 3), Noisy("v750", 2.5, 0.01)));
 
-        Assert.That(answer[0], Is.EqualTo("v750 beats today; it is not separated from low-ki."));
-        Assert.That(answer[1], Is.EqualTo("For v750:"));
-        Assert.That(answer[2], Does.EndWith("with today"));
+        Assert.That(answer[0], Is.EqualTo("v750 beats today; it is not shown to be better than low-ki."));
+        Assert.That(answer[1], Does.StartWith("For v750: ").And.EndWith("with today."));
     }
 
     [Test]
@@ -69,7 +68,7 @@ public sealed class BaselineDecisionTests
         Assert.That(Answer(result), Has.Member("a is best.").And.None.Contain("poor"));
     }
 
-    [TestCase(90, 90, DecisionOutcome.Winner, "beats today, which is ruled out; it is not separated from")]
+    [TestCase(90, 90, DecisionOutcome.Winner, "beats today, which is ruled out; it is not shown to be better than")]
     [TestCase(10, 50, DecisionOutcome.Inconclusive, "No set is shown to beat today.")]
     public void Only_a_baseline_that_breaks_a_limit_counts_as_beaten(
         double even, double odd, DecisionOutcome outcome, string line)

@@ -12,22 +12,24 @@ public sealed class CensoredArmTests
     public void A_sweep_marks_the_rates_of_arms_that_halted()
     {
         using Tiny tiny = Halting("sweep: { chunks-affected: [0%, 100%] }");
-        string output = tiny.Run().Output;
+        tiny.Run();
         Assert.That(Statistics(tiny, "halted", "value").Select(value => value.GetDouble()), Is.EqualTo([1, 1]));
-        Assert.That(output, Does.Match(@"\nhcu +0† +≥0\n")
-            .And.Match(@"\nhcu +1 of 1 +1 of 1\n").And.Contain("Values with ≥ are lower"));
+        Table table = tiny.LastResult!.Whole();
+        Assert.That(table.RowOf("diverged-execution-share").Cells.Select(cell => (cell.Text, cell.IsByDesign)),
+            Is.EqualTo([("0", true), ("≥0", false)]));
+        Assert.That(table.RowOf("halted").Texts(), Is.EqualTo(["1 of 1", "1 of 1"]));
     }
 
     [Test]
     public void A_censored_primary_metric_is_marked_in_the_table_and_the_key_numbers()
     {
         using Tiny tiny = Halting("sets: [{ name: a }, { name: b }]", "decides: [tx-seal-p50]");
-        string output = tiny.Run().Output;
+        tiny.Run();
         Assert.That(Statistics(tiny, "tx-seal-p50", "censoring").Select(value => value.GetString()),
             Is.EqualTo(["at-least", "at-least"]));
-        Assert.That(output, Does.Match(@"\n    a +≥[\d.]+ s"));
-        ResultBlock wholeRun = tiny.PartsShown().Results!.Blocks.Single(block => block.Title.Contains("whole run"));
-        Assert.That(wholeRun.Rows.Select(row => row.Value), Has.Exactly(2).Match(@"^≥[\d.]+ s"));
+        Assert.That(tiny.LastResult!.Screen().RowOf("tx-seal-p50:during").Texts(), Is.EqualTo(["halted", "halted"]));
+        Row wholeRun = tiny.LastResult!.Whole().Rows.First(row => row.Label.Contains("whole run"));
+        Assert.That(wholeRun.Texts(), Has.Exactly(2).Match(@"^(≥[\d.]+ s|halted)$"));
     }
 
     /// <summary>Sealing halts after 30 s, as a seal needs two execution nodes.</summary>

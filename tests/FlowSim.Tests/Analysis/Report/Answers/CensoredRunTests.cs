@@ -30,13 +30,13 @@ public sealed class CensoredRunTests
         JsonElement contrast = tiny.Result().All("contrasts").First(json => json.Text("set") is "longer");
         Assert.That(contrast.Text("verdict"), Is.EqualTo("worse"));
         Assert.That(contrast.GetProperty("higher").GetInt32(), Is.EqualTo(19));
-        Assert.That(output, Does.Contain("1 of 20 seeds did not confirm").And.Not.Contain("compare means"));
+        Assert.That(output, Does.Contain("1 of 20 seeds did not confirm").And.Not.Contain(" --seeds 40"));
     }
 
     [Test]
     public void An_unfinished_recovery_is_told_and_ends_within_the_suggested_duration()
     {
-        const string Unrecovered = "epoch's schedule had not recovered by the end";
+        const string Unrecovered = "Return to the epoch's schedule +≥", Advice = "too short: write 'duration";
         const string Outage = """
             format: 2
             scenarios:
@@ -49,14 +49,14 @@ public sealed class CensoredRunTests
             """;
         using Tiny tooShort = new($"{Outage}\n    duration: 2m");
         string output = tooShort.Run().Output;
-        Assert.That(output, Does.Contain(Unrecovered).And.Contain("lengthen  write 'duration"));
+        Assert.That(output, Does.Match(Unrecovered).And.Contain(Advice));
 
-        using Tiny longer = new($"{Outage}\n    {output.Split("lengthen  write '")[1].Split('\'')[0]}");
-        Assert.That(longer.Run().Output, Does.Not.Contain(Unrecovered).And.Not.Contain("lengthen"));
+        using Tiny longer = new($"{Outage}\n    {output.Split("too short: write '")[1].Split('\'')[0]}");
+        Assert.That(longer.Run().Output, Does.Not.Match($"{Unrecovered}|not recovered").And.Not.Contain(Advice));
     }
 
     /// <summary>The crash leaves transactions unsealed. With one of the seeds, it also halts sealing.</summary>
-    [TestCase(1, "lengthen  write 'duration")]
+    [TestCase(1, "too short: write 'duration")]
     [TestCase(2, "halted or ended first; remove the cause")]
     public void An_upgrade_study_blames_halts_only_if_it_has_some(int seed, string advice)
     {

@@ -36,7 +36,8 @@ public sealed class ChangeLatencyTests
         ScenarioResult result = Result(Image(flag, at));
 
         Assert.That(KeyMetricText.DescribeSchedule(result, "base", "calm").Text, Is.EqualTo(schedule));
-        Assert.That(result.Claims.Any(claim => claim.Label is "schedule"), Is.EqualTo(schedule is not "on time"));
+        Assert.That(result.InDetails().Any(text => text.Contains("to judge the schedule")),
+            Is.EqualTo(schedule is not "on time"));
     }
 
     [Test]
@@ -79,7 +80,7 @@ public sealed class ChangeLatencyTests
     {
         ScenarioResult result = Result($"set-config: [ {{ at: 100s, values: {{ {Lower} }} }} ]");
 
-        TimeChart chart = ((TimeCharts)Overview.Of(result, null, []).Charts[0]).Conditions.Single();
+        TimeChart chart = ((TimeCharts)result.Picture()!).Conditions.Single();
         IReadOnlyList<double[]> latency = chart.Lines.Single().Points;
 
         Assert.That(chart.Bands.Single(), Is.EqualTo(new TimeBand(100, 100, "disturbance")));

@@ -89,7 +89,7 @@ public sealed class CommitteeSizeTests
     [Long]
     public void Without_limits_sizes_that_fare_alike_share_a_wait() => Assert.That(
         Simulate.Yaml(Sizes.Replace("1..5", "[1]")).Scenarios.Single().Answer,
-        Does.Match(@"^No outcome differs clearly\.\nAt every level of consensus nodes, .*median"));
+        Is.EqualTo("No outcome differs clearly."));
 
     [Test]
     public void A_size_that_is_not_confirmed_gets_the_limit_and_the_reason()

@@ -11,7 +11,7 @@ public sealed class DecisionLineTests
 
     [TestCase(1, 10, "a is best in typical runs.")]
     [TestCase(1, 60, "a is best.")]
-    [TestCase(2, 20, "a beats today in typical runs; it is ahead of b.")]
+    [TestCase(2, 20, "a beats today in typical runs; it is not shown to be better than b.")]
     [TestCase(3, 60, "a beats today; it is equivalent to b and c.")]
     [TestCase(6, 60, "a beats today; it is equivalent to 5 other sets.")]
     public void Winners_beside_rare_outages(int winners, int seeds, string expected)
@@ -27,8 +27,8 @@ public sealed class DecisionLineTests
     [TestCase(10, 1, "a is best.")]
     [TestCase(10, -1, "today is best.")]
     [TestCase(45, 0.001, "today and a are equivalent.")]
-    [TestCase(10, 0.001, "a is ahead of today, but so far by less than the margin.")]
-    [TestCase(10, -0.001, NoGain + "today is ahead of a.")]
+    [TestCase(10, 0.001, "Inconclusive: a has a gain over today, but so far by less than the margin.")]
+    [TestCase(10, -0.001, NoGain + "today and a so far differ by less than the equivalence margin.")]
     [TestCase(5, 0.001, NoGain + "today and a so far differ by less than the equivalence margin.")]
     [TestCase(5, 1, NoGain + "a is likely better than today, but that needs more seeds.")]
     [TestCase(5, -1, NoGain + "today is likely better than a, but that needs more seeds.")]
@@ -38,7 +38,7 @@ public sealed class DecisionLineTests
         Is.EqualTo(expected));
 
     [TestCase(6, "It is a trade-off between a and today.")]
-    [TestCase(60, "a is ahead of today, but may be worse in p99 finality.")]
+    [TestCase(60, "Inconclusive: a has a gain over today, but may be worse in p99 finality latency.")]
     public void A_gain_with_a_loss(double firstP99, string expected) => Assert.That(
         FirstLine(Judged([P50, P99], Set("today", (P50, 3), (P99, 5)),
             Runs("a", 10, seed => [(P50, 1), (P99, seed == 0 ? firstP99 : 6)]))), Is.EqualTo(expected));
@@ -109,11 +109,11 @@ public sealed class DecisionLineTests
     public void A_gain_per_view_with_longer_stalls() => Assert.That(
         Verdict(Judged([Timeouts], Set("today", (Timeouts, 244), ("wait-over-10s", 0)),
             Set("a", (Timeouts, 186), ("wait-over-10s", 0.2)))),
-        Is.EqualTo(NoGain + "a looks better than today, but stalls for longer."));
+        Is.EqualTo(NoGain + "a has a gain over today, but stalls for longer."));
 
     [TestCase("today", "only today remains.")]
     [TestCase("today a", "a is best.")]
-    [TestCase("a b", "no set is shown to beat a. a is ahead of b.")]
+    [TestCase("a b", "no set is shown to beat a. a has a gain over b, but so far by less than the margin.")]
     public void Among_the_sets_that_flow_go_has(string sets, string expected)
     {
         StudyComparison comparison = Judged([P50], Set("today", (P50, 3)), Set("a", (P50, 2)), Set("b", (P50, 2.01)));
@@ -134,7 +134,7 @@ public sealed class DecisionLineTests
             Standing = result.Decision!.Standing with { Improvers = [], AheadOfBaseline = ["a"] },
         };
 
-        Assert.That(Line(result, open), Is.EqualTo($"a is ahead of today, but {doubt}."));
+        Assert.That(Line(result, open), Is.EqualTo($"Inconclusive: a has a gain over today, but {doubt}."));
     }
 
     [Test]

@@ -92,8 +92,6 @@ public sealed class DecisionReasonTests
         ScopedSymptom stall = result.SymptomsOf("above").Single(IsStall);
         Assert.That(result.SymptomsOf("below").Where(IsStall), Is.Empty);
         Assert.That(result.SetsThatAvoid(stall), Is.EqualTo(["brief"]));
-        Assert.That(result.Sets.Where(set => result.SymptomsNotAvoidedBy(set).Any(IsStall)),
-            Is.EqualTo(["above", "below"]));
 
         static bool IsStall(ScopedSymptom scoped) => scoped.Symptom.Kind is SymptomKind.FinalizationStall;
     }

@@ -184,8 +184,7 @@ public sealed class DecisionTests
             Runs("other", 39, seed => [(P50, seed < 5 ? 2.01 : 1.5)])));
         Contrast gain = result.Decision!.Gains.Single();
         Assert.That((gain.Lower, gain.Higher, gain.Pairs, gain.IsOfMostRuns), Is.EqualTo((34, 5, 39, true)));
-        Assert.That(ResultText.Of(result).ListSentences(Section.Assumptions, Section.Notes),
-            Has.One.Match(@"\b5 of 39\b.* 25%"));
+        Assert.That(result.InDetails(), Has.One.Match(@"\b5 of 39\b.* 25%"));
     }
 
     /// <summary>Each condition is tested at 5%, so the rule as a whole needs a check of its own.</summary>

@@ -9,7 +9,7 @@ public sealed class DirectionTests
     private const string P50 = "wait-to-finality-p50", P99 = "wait-to-finality-p99";
 
     [TestCase(-0.05, "ahead"), TestCase(0.05, "behind")]
-    public void A_change_at_the_margin_has_a_direction_in_every_format(double change, string word)
+    public void A_change_at_the_margin_is_inconclusive_and_has_its_direction_in_the_data(double change, string word)
     {
         StudyComparison comparison = Study(change, spread: 0.02);
         ScenarioResult result = SetEvaluation.Evaluate(comparison);
@@ -19,7 +19,7 @@ public sealed class DirectionTests
 
         Assert.That(result.Find(P50, "a")!.VersusBaseline!.Verdict, Is.EqualTo(VerdictKind.Undecided));
         Assert.That(result.Decision!.Outcome, Is.EqualTo(DecisionOutcome.Inconclusive));
-        Assert.That(Words(result, comparison), Has.All.StartWith(word));
+        Assert.That(Words(result, comparison), Has.All.StartWith("inconclusive"));
         Assert.That(lines[2].Split(',')[lines[0].Split(',').IndexOf("direction")], Is.EqualTo(word));
     }
 
@@ -31,12 +31,12 @@ public sealed class DirectionTests
     }
 
     [Test]
-    public void Results_has_the_interval_and_the_margin_of_a_change()
+    public void The_table_has_the_interval_and_the_margin_of_a_change()
     {
-        ResultBlock block = Parts(Study(-0.05, spread: 0.02)).Results!.Blocks[0];
+        Row row = Parts(Study(-0.05, spread: 0.02)).Table!.Rows[0];
 
-        Assert.That(block.Caption, Is.EqualTo("Median finality (margin 2.5%)"));
-        Assert.That(block.Rows[1].Cells, Is.EqualTo(["1.95 s", "", "-2.5%", "-2.9 to -2.1", "ahead"]));
+        Assert.That((row.Cells[1].Text, row.Margin), Is.EqualTo(("1.95 s", 0.05)));
+        Assert.That(row.Cells[1].RelativeChange!.Wide.Text, Is.EqualTo("-2.5% (-2.9 to -2.1)"));
     }
 
     [Test]
@@ -45,8 +45,10 @@ public sealed class DirectionTests
         StudyComparison comparison = Study(-0.051, spread: 0.04, seeds);
         AnswerParts parts = Parts(comparison);
 
-        Assert.That(parts.Answer[0], Is.EqualTo("a is ahead of today, but the gain may be negligible."));
-        Assert.That(parts.Next.Single().Text, Does.EndWith("about as large as the margin"));
+        Assert.That(parts.Answer[0],
+            Is.EqualTo("Inconclusive: a has a gain over today, but the gain may be negligible."));
+        Assert.That(parts.Next.Single().Text, Does.EndWith(" --details"));
+        Assert.That(SetEvaluation.Evaluate(comparison).InDetails(), Has.Some.EndsWith("about as large as the margin."));
         Assert.That(comparison.NextSeeds(500), Is.Null);
         Assert.That(Decision.Of(comparison).Forecast.SeedsUntilDecided, Is.Null);
     }
@@ -60,8 +62,12 @@ public sealed class DirectionTests
     }
 
     [Test]
-    public void Next_asks_for_no_seeds_if_the_forecast_is_too_large() =>
-        Assert.That(Parts(Study(-0.1, spread: 3)).Next.Single().Text, Does.EndWith("would take over 500"));
+    public void Next_asks_for_no_seeds_if_the_forecast_is_too_large()
+    {
+        ComposedAnswer answer = ResultText.Of(SetEvaluation.Evaluate(Study(-0.1, spread: 3)));
+        Assert.That(answer.Parts.Next.Single().Text, Does.EndWith(" --details"));
+        Assert.That(answer.InDetails(), Has.Some.EndsWith("would take over 500."));
+    }
 
     [Test]
     public void The_direction_orders_sets_whose_medians_say_otherwise()
@@ -79,7 +85,8 @@ public sealed class DirectionTests
         AnswerParts parts = Parts(Judged([P50, P99], Runs("today", 10, _ => [(P50, 2), (P99, 5)]),
             Runs("a", 10, _ => [(P50, 1.97), (P99, 5.05)])));
         Assert.That(parts.Answer.Take(2), Is.EqualTo(
-            ["No set is shown to beat today.", "a is ahead in median finality, but behind in p99 finality."]));
+            ["No set is shown to beat today.",
+                "a gains in median finality latency, but loses in p99 finality latency."]));
     }
 
     [TestCase(0, true), TestCase(200, false)]
@@ -126,9 +133,7 @@ public sealed class DirectionTests
 
     private static string[] Words(ScenarioResult result, StudyComparison comparison) =>
     [
-        ResultText.Of(result).Parts.Results!.Blocks[0].Rows[1].Verdict,
-        DifferenceChart.Build(result, "Differences", [P50])!.Facets[0].Rows[^1].Badge,
-        MarginRow.Of(comparison.Metrics[0]).Cells[0].Label,
+        result.Screen().Rows[0].Verdicts()[1],
         CompareTable.VerdictText(comparison.Metrics[0], comparison.Metrics[0].Others[0]),
     ];
 }

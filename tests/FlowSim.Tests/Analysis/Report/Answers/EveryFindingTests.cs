@@ -1,12 +1,11 @@
 using System.Text.Json;
-using System.Text.RegularExpressions;
 using FlowSim.Tests.Divergence;
 using static FlowSim.Tests.Divergence.MadeUpRuns;
 
 namespace FlowSim.Tests.Answers;
 
 /// <summary>Every code has a result that triggers it, and every format shows it.</summary>
-public sealed partial class EveryFindingTests
+public sealed class EveryFindingTests
 {
     private const string P50 = "wait-to-finality-p50";
 
@@ -129,20 +128,22 @@ public sealed partial class EveryFindingTests
         string line = $"{sentence} [{code}]";
         Assert.That(Flat(Terminal(answer)), Does.Contain(line));
         Assert.That(ComposedAnswerWriter.Markdown(answer).Replace("\\", ""), Does.Contain(line));
-        JsonElement page = Page(result), parts = page.GetProperty("parts"), problems = parts.GetProperty("problems");
-        string[] sentences = problems.Texts("sentences");
-        Assert.That(page.GetProperty("details").Texts("findings").Concat(sentences).First(), Does.EndWith(line));
+        JsonElement page = Page(result), parts = page.GetProperty("parts");
+        Assert.That(page.GetProperty("details").Texts("findings"), Has.Some.EndsWith(line));
 
-        string row = problems.All("rows").Select(json => json.Text("label")!).Concat(sentences)
-            .Single(label => label.EndsWith(']'));
-        Assert.That(row, Does.Match($@"^\S+ \S.* \[{code}\]$"));
-        Assert.That(CodesIn(Short(result)), Does.Contain(code));
+        // The screen counts its runs, or has its sentence. Stalls, losses and bounds have rows of their own.
+        FindingGroup group = answer.Findings.Single();
+        if (group is { HasRunCounts: true, Rule.Rank: not OutcomeRank.Stall })
+            Assert.That(result.Whole().RowOf(code).Cells.Select(cell => cell.Severity), Has.Some.Positive);
+        else if (!group.HasRunCounts && !group.IsInAnswer
+            && code is not ("missed-expectation" or "limit" or "not-robust"))
+            Assert.That(Flat(Short(result)), Does.Contain(sentence));
         Assert.That(parts.Texts("errors"),
             finding.Text("severity") is "error" ? Is.EqualTo([$"Error: {line}"]) : Is.Empty);
     }
 
     [Test]
-    public void The_table_has_the_outcomes_by_rank_and_then_the_other_warnings()
+    public void The_table_has_the_outcomes_by_rank()
     {
         Measurement run = Run([Case(CaseKind.Restart, 150) with { IsStuck = true }], haltedAt: 300);
         ScenarioResult result = Upgrade(run with
@@ -154,8 +155,8 @@ public sealed partial class EveryFindingTests
             Problems = [new(ProblemKind.EpochsUsedUp, 1, 1) { Set = "a", Status = ResultStatus.CheckFailed }],
             Samples = Triggers["outage"]().Samples,
         };
-        Assert.That(CodesIn(Short(result)), Is.EqualTo(
-            ["incorrect-seal", "halt", "epoch-fallback", "plan-deviation", "stuck-nodes", "early-end", "outage"]));
+        Assert.That(result.Whole().Rows.Select(row => row.Code).Intersect(Codes),
+            Is.EqualTo(["incorrect-seal", "halt", "epoch-fallback", "plan-deviation", "stuck-nodes", "early-end"]));
     }
 
     [Test]
@@ -255,14 +256,8 @@ public sealed partial class EveryFindingTests
         return text.ToString();
     }
 
-    private static JsonElement Page(ScenarioResult result) => Reported.Unpacked(PageBlock.Of(
-        new PageScenario("s", "", [], new PageCommand("s.yaml", ""), [], null).With(result), "").Data);
-
-    private static string[] CodesIn(string text) => [.. Code().Matches(text).Select(match => match.Groups[1].Value)];
+    private static JsonElement Page(ScenarioResult result) => Reported.Unpacked(PageBlock.Of(result.Page(), "").Data);
 
     private static string Flat(string text) =>
         string.Join(' ', text.Split([' ', '\n'], StringSplitOptions.RemoveEmptyEntries));
-
-    [GeneratedRegex(@"\[([a-z-]+)\]")]
-    private static partial Regex Code();
 }

@@ -19,18 +19,8 @@ public sealed class FirstSentenceTests
             Runs("noisy", 10, seed => [(P50, seed % 2 == 0 ? 1 : 4)])));
         ComposedAnswer said = ResultText.Of(result);
         Assert.That(result.Decision!.Outcome, Is.EqualTo(DecisionOutcome.Inconclusive));
-        Assert.That(said.Parts.Answer, Is.EqualTo(["a beats today; it is not separated from noisy.",
-            "For a:", "  median finality: 2.01 s, vs 3.01 s with today"]));
-    }
-
-    [Test]
-    public void The_key_numbers_describe_the_set_that_beats_the_baseline()
-    {
-        StudyComparison comparison = Judged([P50], Set("today", (P50, 3)), Set("a", (P50, 2)),
-            Runs("noisy", 10, seed => [(P50, seed < 6 ? 1 : 6)]));
-        ScenarioResult result = SetEvaluation.Evaluate(comparison);
-        Assert.That(result.Decision!.Leader, Is.EqualTo("noisy"));
-        Assert.That(new SetOverview(result, comparison).Subject, Is.EqualTo("a"));
+        Assert.That(said.Parts.Answer, Is.EqualTo(["a beats today; it is not shown to be better than noisy.",
+            "For a: median finality latency 2.01 s, vs 3.01 s with today."]));
     }
 
     [Test]
@@ -57,8 +47,8 @@ public sealed class FirstSentenceTests
     {
         StudyComparison comparison = Judged([P50], Set("today", (P50, 3), (Timeouts, 100), (EndError, 0.1)),
             Set("fast", (P50, 2), (Timeouts, 300), (EndError, -35)));
-        Assert.That(Said(comparison).Parts.Answer.TakeLast(3),
-            Is.EqualTo(["Against fast:", "  epochs end 35.0 s early", "  also worse in local timeouts"]));
+        Assert.That(Said(comparison).Parts.Answer[^1],
+            Is.EqualTo("Against fast: epochs end 35.0 s early; also worse in local timeouts."));
     }
 
     [Test]
@@ -79,8 +69,9 @@ public sealed class FirstSentenceTests
     public void A_tie_among_better_sets_keeps_the_gain_over_the_baseline()
     {
         ComposedAnswer said = Said(Judged([P50], Set("today", (P50, 3)), Set("a", (P50, 2)), Set("b", (P50, 2.01))));
-        Assert.That(said.Parts.Answer, Is.EqualTo(["a beats today; it is ahead of b.", "b also beats today.",
-            "For a:", "  median finality: 2.01 s, vs 3.01 s with today"]));
+        Assert.That(said.Parts.Answer, Is.EqualTo(["a beats today; it is not shown to be better than b.",
+            "b also beats today.",
+            "For a: median finality latency 2.01 s, vs 3.01 s with today."]));
     }
 
     [TestCase(39, true)]
@@ -89,8 +80,7 @@ public sealed class FirstSentenceTests
     {
         ComposedAnswer said = Said(Judged([P50], Runs("today", seeds, _ => [(P50, 3)]),
             Runs("a", seeds, seed => [(P50, 2 + 0.001 * seed)])));
-        Assert.That(said.Parts.Assumptions.Select(row => row.Text),
-            Has.Exactly(isTypical ? 1 : 0).Contains("not only on typical runs"));
+        Assert.That(said.InDetails(), Has.Exactly(isTypical ? 1 : 0).Contains("not only on typical runs"));
     }
 
     [Test]
@@ -126,11 +116,8 @@ public sealed class FirstSentenceTests
         string seeds = FormattableString.Invariant($"about {open.SeedsNeeded} seeds should decide");
         ComposedAnswer said = ResultText.Of(result);
         Assert.That(said.Answer, Does.StartWith("No set is shown to beat today. 10 seeds cannot separate the sets."));
-        Assert.That(said.Parts.Assumptions.Single(row => row.Label is "seeds").Text,
-            Does.Contain("0.050 s margin").And.Contain(seeds));
-        Assert.That(said.DetailParts.Blocks[0].Notes, Has.Some.EndsWith($" {open.SeedsNeeded} with a"));
-        Assert.That(said.DetailParts.Blocks[0].Margin, Is.EqualTo("0.050 s"));
-        Assert.That(MarginRow.Of(comparison.Metrics[0]).Cells[0].Label, Does.Contain(seeds));
+        Assert.That(said.InDetails().Single(text => text.Contains(seeds)), Does.Contain("0.050 s margin"));
+        Assert.That(result.Whole().Rows[0].Margin, Is.EqualTo(0.05));
     }
 
     [Test]
@@ -140,11 +127,11 @@ public sealed class FirstSentenceTests
             Set("b", (P50, 2), (EndError, 0.2))));
         result = result with { Expectations = [new ExpectationResult(EndError, null, -1, 1, 20, 0)] };
         Assert.That(ResultText.Of(result).Answer,
-            Does.StartWith("The expectation is met. Median finality latency was longest with a."));
+            Does.StartWith("The scenario passes: its expectation is met. Median finality latency was 3"));
         ResultProblem miss = new(ProblemKind.ExpectationMissed, 3, 10)
-        { Set = "b", Metric = EndError, Min = -1, Max = 1, Value = 4 };
+        { Set = "b", Metric = EndError, Min = -1, Max = 1, Value = 4, Status = ResultStatus.CheckFailed };
         Assert.That(ResultText.Of(result with { Problems = [miss] }).Answer,
-            Does.StartWith("Not as expected: |epoch-end-error| ≤ 1 s was missed with b."));
+            Does.StartWith("The scenario fails, as |epoch-end-error| ≤ 1 s was missed with b."));
     }
 
     [Test]
@@ -178,25 +165,19 @@ public sealed class FirstSentenceTests
     {
         const string Rate = "block-rate";
         Measurement[] runs = [.. Runs("today", 2, _ => [(Rate, 1)]), .. Runs("fast", 2, seed => [(Rate, 2 + seed)])];
-        Assert.That(OfArms(Judged([Rate], [.. runs.Select(run => run with { ZeroByConstruction = [] })])).Answer,
-            Does.Match("block rate: .* with today to .* with fast"));
+        ComposedAnswer said = OfArms(Judged([Rate], [.. runs.Select(run => run with { ZeroByConstruction = [] })]));
+        Assert.That(said.Source!.Decision!.Ranking.Select(set => set.Set), Is.EqualTo(["fast", "today"]));
     }
 
     [Test]
-    public void An_arm_that_escaped_by_chance_is_named()
+    public void An_arm_that_escaped_by_chance_has_a_finding_but_no_line()
     {
-        DivergenceResult result = MadeUpRuns.Result(MadeUpRuns.Run([]), MadeUpRuns.Run([], set: "b"));
-        Frequency frequency = new(1, 1, Proportion.Exact(1, 1));
-        (DivergenceArm a, DivergenceArm b) = (result.Arms[0], result.Arms[1]);
-        DivergenceResult lucky = result with
-        {
-            Arms =
-            [
-                a with { HasHarmfulExposure = true, Roles = [a.Roles[0] with { Exposed = frequency }] },
-                b with { RunsWithDivergence = frequency, Roles = [b.Roles[0] with { Nodes = frequency }] },
-            ],
-        };
-        Assert.That(DivergenceText.Answer(lucky), Does.Match(@"\ba \(by chance\)"));
+        DivergenceResult rates = MadeUpRuns.Result(MadeUpRuns.Run(
+            [MadeUpRuns.Case(CaseKind.Restart, 150) with { Exposure = new(MadeUpRuns.At(150), MadeUpRuns.At(160)) }]));
+        ComposedAnswer said = UpgradeEvidence.Of(
+            rates with { Arms = [rates.Arms[0] with { HasHarmfulExposure = true }] }, isShort: true);
+        Assert.That(said.Findings.Select(finding => finding.Code), Does.Contain("wrong-rules"));
+        Assert.That(said.Answer, Does.Not.Match("wrong rules|chance"));
     }
 
     private static ComposedAnswer Said(StudyComparison comparison) => ResultText.Of(SetEvaluation.Evaluate(comparison));

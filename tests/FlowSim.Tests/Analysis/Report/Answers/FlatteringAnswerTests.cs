@@ -34,7 +34,7 @@ public sealed class FlatteringAnswerTests
     [Test]
     public void A_curve_tells_a_dip_between_its_ends() => Assert.That(
         Run(Median, $"duration: 2m, faults: [{SlowLink}], sweep: {{ slow-link.extra: [0ms, 300ms, 450ms] }}").Answer,
-        Does.Match(@"s at 300ms and \S+ s at 450ms"));
+        Does.Match(@"s at 450ms \(lowest: \S+ s at 300ms\)"));
 
     [Test]
     public void An_unfinished_rollout_is_not_called_safe() => Assert.That(
@@ -48,12 +48,13 @@ public sealed class FlatteringAnswerTests
         Does.StartWith("down leads, but did not complete its plan"));
 
     [Test]
-    public void Results_has_the_waits_after_a_fault_from_which_no_run_recovers()
+    public void A_fault_from_which_no_run_recovers_leaves_no_latency_to_compare()
     {
         ScenarioResult result = Run(Median, "duration: 1m",
             "sets: [{ name: safe }, { name: risky, faults: [{ crash: { count: 2 }, during: 35s.. }] }]");
-        Assert.That(ResultText.Of(result).Parts.Results!.Blocks.Max(block =>
-            block.Title.StartsWith("Median", StringComparison.Ordinal) ? block.Rows[1].Bar?.Value : 0), Is.AtLeast(10));
+        Assert.That(result.Screen().Rows.Where(row => row.Kind is RowKind.Asked).Select(row => row.Cells[1].Text),
+            Is.Not.Empty.And.All.EqualTo("halted"));
+        Assert.That(result.Screen().RowOf("gap:finalization").Cells[1].Value!.Value, Is.AtLeast(10));
     }
 
     private static ScenarioResult Run(params string[] keys) => Simulate.Yaml(Text(keys)).Scenarios.Single();

@@ -103,7 +103,13 @@ public sealed class FormatAgreementTests
         foreach (string set in cases.Length > 0 ? result.Texts("sets") : [])
         {
             int lost = cases.Count(json => json.All("losses").Any(loss => set == loss.Text("set")));
-            yield return FormattableString.Invariant($@"\b{set}\W+{lost}/{cases.Length}\b");
+            string count = FormattableString.Invariant($"{lost} of {cases.Length}");
+            Dictionary<string, string> cells = tiny.PartsShown().CellsOf("cases-lost");
+
+            // Only the sets under test, and those with a finding, have a column.
+            if (!cells.ContainsKey(set) && !result.GetProperty("robustness").Texts("tested").Contains(set)) continue;
+            Assert.That(cells[set], Is.EqualTo(count), study.Text);
+            yield return $@"\b{count}\b";
         }
 
         if (result.Text("kind") is not ("single" or "comparison" or "tune")) yield break;
@@ -119,7 +125,9 @@ public sealed class FormatAgreementTests
                 Assert.That(value, Is.EqualTo(MedianInCsv(tiny, json)).Within(1e-4).Percent);
             IEnumerable<string> roundings = ((string[])["F0", "F1", "F2", "F3", "F4"]).Skip(value is 0 or >= 10 ? 0 : 1)
                 .Select(format => Regex.Escape(value.ToString(format, CultureInfo.InvariantCulture)));
-            yield return $@"(?<![\d.])({string.Join('|', roundings)})(?!\.?\d)";
+            bool mayBeCutShort =
+                Generated.JsonPaths.At(json, "estimate.censoring")?.GetString() is "at-least" or "in-part";
+            yield return $@"(?<![\d.])({string.Join('|', roundings)})(?!\.?\d){(mayBeCutShort ? "|halted" : "")}";
         }
 
         static string Ratio(JsonElement rate) => $@"\b{rate.GetProperty("events")}/{rate.GetProperty("total")}\b";

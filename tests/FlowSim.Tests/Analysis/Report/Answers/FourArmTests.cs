@@ -8,9 +8,8 @@ public sealed class FourArmTests
     private const int Seeds = 20;
     private static readonly string[] Sets = ["a", "b", "c", "d"];
 
-    [TestCase(0, "a: in 20 of 20 runs; d: in 2 of 20 runs.")]
-    [TestCase(1, "a: in 20 of 20 runs; c: in 1 of 20 runs; d: in 2 of 20 runs.")]
-    public void Each_arm_has_its_count_of_halts(int haltsOfRival, string expected)
+    [Test]
+    public void Each_arm_has_its_count_of_halts([Values(0, 1)] int haltsOfRival)
     {
         int[] halts = [Seeds, 0, haltsOfRival, 2];
         Measurement[] runs = [.. Sets.SelectMany((set, i) =>
@@ -27,13 +26,16 @@ public sealed class FourArmTests
                         { RunsHalted = Frequency.OfRuns(Enumerable.Range(0, Seeds).Select(run => run < number)) })],
             },
         };
-        Assert.That(ResultText.Of(result).Answer, Does.Contain(expected));
+        Assert.That(ResultText.Of(result).Facts.Select(fact => (fact.Scope.Set, fact.Count!.Runs)).Distinct(),
+            Is.EquivalentTo(Sets.Zip(halts).Where(arm => arm.Second > 0)));
     }
 
     [Test]
     public void Each_arm_has_its_count_of_runs_with_a_divergence() => Assert.That(
-        AnswerLines.Split(FrequencyText.Describe(Rates(1, 19, 2, 20)).Text).Where(AnswerLines.IsItem),
-        Is.EqualTo(["  a: 1 of 20 runs", "  b: 19 of 20 runs", "  c: 2 of 20 runs", "  d: 20 of 20 runs"]));
+        UpgradeEvidence.Of(Rates(1, 19, 2, 20), isShort: true).Facts
+            .Select(fact => (fact.Scope.Set, fact.Finding!.Code, fact.Count!.Runs)).Distinct(),
+        Is.EquivalentTo([("a", "divergence", 1), ("b", "divergence", 19), ("c", "divergence", 2),
+            ("d", "divergence", 20)]));
 
     [TestCase(true, "none"), TestCase(false, "an unknown number")]
     public void A_censored_zero_is_unknown_unless_the_plan_rules_divergence_out(bool isRuledOut, string words)

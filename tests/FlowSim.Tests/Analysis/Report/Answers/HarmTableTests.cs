@@ -58,7 +58,6 @@ public sealed class HarmTableTests
         ["rule rollout"] = runs => Answer(Evaluator.Evaluate(runs.Of("upgrade-study: { "
             + "strategies: [rolling], rollout: { over: 1m }, change: { rules: { broadcast-qc: true } }, "
             + "recovery: runbook }"))),
-        ["report and watch"] = Badge,
     };
 
     private static readonly Dictionary<string, string> Words = new()
@@ -132,9 +131,6 @@ public sealed class HarmTableTests
             SetEvaluation.Evaluate(comparison), comparison,
             TuneEvaluation.Evaluate(comparison, [set], searchedFlags: true)));
     }
-
-    private static string Badge(Planted runs) =>
-        SetBadge.Of(Evaluator.Evaluate(runs.Of(Length, Decides, Sets)).Result, "fast").Text;
 
     /// <summary>Copies of one healthy run, with planted values.</summary>
     private sealed record Planted(string? Code)

@@ -18,7 +18,8 @@ public sealed class HiddenLossTests
             "faults: [ { crash: { role: consensus, count: 1 }, during: 0s.. } ]",
             "sets: [ { name: shipped }, "
                 + "{ name: slow, epoch: { target-view-time: 500ms }, hotstuff-min-timeout: 8s } ]"),
-        Does.Match("shipped .*on time").And.Match("slow .*late in 10 of 10").And.Contain("slow may break one"));
+        Does.Match("ran off schedule +0 of 10 +10 of 10").And.Contain("late in 10 of 10 runs with slow")
+            .And.Contain("slow may break one"));
 
     private static string Answer(params string[] keys)
     {

@@ -13,7 +13,7 @@ public sealed class LastingHarmTests
         ComposedAnswer answer = ResultText.Of(ResultOf(Run([Diverged(1), Diverged(2), Back(1), .. repaired])));
         Assert.That(answer.Answer, Does.Contain("did not repair"));
         Assert.That(answer.Details, Has.One.Match("in 1 of 1 run, .* stayed diverged"));
-        Assert.That(RollbackText.Describe(ResultOf(Run([Diverged(2), .. repaired]))).ListClaims(), Is.Empty);
+        Assert.That(RollbackText.Describe(ResultOf(Run([Diverged(2), .. repaired]))).Reasons, Is.Empty);
 
         static DivergenceCase Diverged(int node) => Case(CaseKind.Upgrade, 200, 210, node);
 
@@ -31,8 +31,9 @@ public sealed class LastingHarmTests
         ScenarioResult result = ResultOf(
             Run([]) with { Health = new Health { HasIncorrectSeal = true } }, Run([], haltedAt: 200, seed: 2));
         result = result with { Arms = [new StudyArm("a", "a", "hcu")] };
-        Assert.That(new DivergenceOverview(result).Headline.Facets[0].Rows.Single(row => row.IsTotal).Problems,
-            Is.EqualTo("incorrect seals 1/2, halts 1/2"));
+        Table table = result.Whole();
+        Assert.That(ColumnHarm.List(table, table.Columns[0]).Select(harm => harm.Code),
+            Is.SupersetOf(["incorrect-seal", "halt"]));
     }
 
     private static ScenarioResult ResultOf(params Measurement[] runs) => FindingCatalogue.EmptyResult(["a"]) with

@@ -48,11 +48,10 @@ public sealed class LatencyBudgetTests
     [TestCase("tx-seal-p50", true, true)]
     [TestCase("tx-finality-p99", true, false)]
     [TestCase("mean-view-time", false, false)]
-    public void It_leads_only_as_far_as_the_question_is_latency(string metric, bool isFirst, bool namesTick)
+    public void It_leads_only_as_far_as_the_question_is_latency(string metric, bool isDrawn, bool namesTick)
     {
         ScenarioResult result = Compared.Value with { PrimaryMetrics = [metric] };
-        Overview overview = Budget.AddTo(new Overview([], []), result, null);
-        Assert.That(isFirst ? overview.Charts : overview.More, Has.One.InstanceOf<Budget>());
+        Assert.That(result.Page().Pages.SelectMany(page => page.Charts).OfType<Budget>().Any(), Is.EqualTo(isDrawn));
         Assert.That(Said(result).Contains("request tick"), Is.EqualTo(namesTick));
     }
 
@@ -100,7 +99,7 @@ public sealed class LatencyBudgetTests
     }
 
     private static string Said(ScenarioResult result) =>
-        string.Concat(StageBudget.Describe(result)!.ListClaims().Select(claim => claim.Sentence));
+        string.Concat(StageBudget.Describe(result)!.ListOtherClaims().Select(claim => claim.Sentence));
 
     private static ScenarioResult With(Func<Measurement, LatencyBudget?> budget) => Compared.Value with
     {

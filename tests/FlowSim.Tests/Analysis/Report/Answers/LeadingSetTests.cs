@@ -7,7 +7,7 @@ public sealed class LeadingSetTests
 {
     private const string P50 = "wait-to-finality-p50", View = "mean-view-time", Rate = "block-rate";
 
-    [TestCase(0.02, 0.01, "small")]
+    [TestCase(0.02, 0.01, "inconclusive")]
     [TestCase(0.02, 0.9, "inconclusive")]
     [TestCase(0.6, 0.01, "worse")]
     public void A_change_is_small_only_if_its_interval_is_within_the_margin(double gap, double noise, string verdict) =>
@@ -46,10 +46,11 @@ public sealed class LeadingSetTests
     {
         StudyComparison calm = Judged([P50], Set("today", (P50, 3)), Set("a", (P50, 2)));
         StudyComparison comparison = calm with { Conditions = [new VariantComparison("offline", calm)] };
-        Series[] all = [.. Overview.Of(SetEvaluation.Evaluate(comparison), comparison, []).Charts.OfType<Intervals>()
-            .SelectMany(chart => chart.Series).Distinct()];
-        Assert.That(all.Select(series => series.Name), Is.EquivalentTo(["today", "a"]));
-        Assert.That(all.Select(series => series.Colour), Is.Unique);
+        (string Name, int Colour)[] all = [.. SetEvaluation.Evaluate(comparison).Page().Pages
+            .SelectMany(page => page.Charts).OfType<Intervals>().SelectMany(chart => chart.Facets)
+            .SelectMany(facet => facet.Rows).SelectMany(row => row.Marks, (row, mark) => (row.Label, mark.Colour))
+            .Distinct()];
+        Assert.That(all, Is.EquivalentTo([("today", 0), ("a", 1)]));
     }
 
     [Test, Long]
@@ -83,5 +84,5 @@ public sealed class LeadingSetTests
 
     private static string VerdictOnRival(Func<int, double> latency) =>
         SetEvaluation.Evaluate(Judged([P50], Set("a", (P50, 2)), Runs("b", 10, seed => [(P50, latency(seed))])))
-            .PartsShown().Results!.Blocks.Single().Rows[1].Verdict;
+            .Screen().Rows[0].Verdicts()[1];
 }

@@ -57,7 +57,7 @@ public sealed class NodeCountTests
 
     [Long]
     [TestCase("sweep: { verification-nodes: [3, 6], execution-nodes: [2, 3] }",
-        "14 to 18 nodes (2 to 3 execution, 3 to 6 verification)", @"(?s)execution-nodes=2.*execution-nodes=3.*\d s")]
+        "14 to 18 nodes (2 to 3 execution, 3 to 6 verification)", @"by verification nodes: .*\d s from 3 to 6")]
     [TestCase("sets: [{ name: a }, { name: b, verification-nodes: 6, access-nodes: 1 }]",
         "15 to 16 nodes (3 to 6 verification, 1 to 3 access)", @"a: \S+ s at 3\s+b: \S+ s at 6")]
     [TestCase("conditions: [{ name: more, nodes: { verification: 6 } }]",
@@ -69,6 +69,8 @@ public sealed class NodeCountTests
         Assert.That(code, Is.Zero, error);
         Assert.That(output, Does.Contain(heading));
         Assert.That(tiny.Result().Text("answer"), Does.Match(answer));
+        Assert.That(tiny.LastResult!.Screen().Columns.Select(column => column.Set).Distinct(),
+            Is.EquivalentTo(tiny.LastResult!.Sets));
         Assert.That(CsvRow.Read(tiny.Derived, AllRunsCsv.File).Select(run => run.Number("verification-nodes"))
             .Distinct(), Is.EqualTo(new[] { 3, 6 }));
     }

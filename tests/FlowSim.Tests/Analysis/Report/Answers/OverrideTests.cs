@@ -197,7 +197,7 @@ public sealed class OverrideTests
         int code = CommandLine.Run([command, tiny.Scenario, "--workers", "1", "--out",
             Path.Combine(Path.GetDirectoryName(tiny.Scenario)!, "out")], output, error);
         Assert.That(code, Is.Zero, error.ToString());
-        Assert.That(output.ToString().ReplaceLineEndings(" "), Does.Contain(answer).And.Contain($"[{Code}]"));
+        Assert.That(Wording.Flat(output.ToString()), Does.Contain(answer).And.Contain("not tested for own, whose own"));
     }
 
     [TestCase("operators: { swap-delay: 40s }", "swap-delay", "x0.33 x3", "1m 2m")]

@@ -76,7 +76,7 @@ public sealed class PrintedFigureTests
             CsvRow.Read(tiny.Derived, EstimatesCsv.File).Single(row => row.Has("metric", "finalization-stall"));
         Assert.That(mean.Number("high"), Is.GreaterThan(120), "alone, this end would be in minutes");
         Assert.That(answer, Does.Match(FormattableString.Invariant(
-            $" {mean.Number("value"):0} s +{mean.Number("low"):0}-{mean.Number("high"):0}\n")));
+            $" {mean.Number("value"):0} s\n +95% CI +{mean.Number("low"):0}-{mean.Number("high"):0}\n")));
     }
 
     private static Tiny Case(string name, string nodes)

@@ -50,7 +50,8 @@ public sealed class ProgramInterfaceTests
         string terminal = tiny.Run().Output;
         IReadOnlyList<string> lines = ResultText.Of(result).Failures;
         Assert.That(lines, Has.Count.EqualTo(2));
-        Assert.That(tiny.Html().Findings(), Is.EqualTo(lines));
+        Assert.That(tiny.Html().Findings()[0], Does.StartWith("missed: expect block-rate"));
+        Assert.That(tiny.Html().Findings()[1..], Is.EqualTo(lines));
         foreach (string text in (string[])[terminal, File.ReadAllText(Path.Combine(tiny.Derived, "summary.md"))])
             Assert.That(text, Does.Contain(lines[0].Split('[')[0]["Warning: ".Length..]).And.Contain(lines[1][..40]));
     }

@@ -66,9 +66,9 @@ public sealed partial class QualifiedAnswerTests
     {
         using Tiny tiny = Case("sweep-with-halts");
         Assert.That(Flat(tiny.Run().Output),
-            Does.Match(@"Diverged execution nodes rolling 0 \(0-[\d.]+\) ≥[\d.]+ \([\d.-]+\) "));
+            Does.Match(@"\[diverged-execution-share\] 0 ≥[\d.]+, inconclusive 95% CI 0-[\d.]+ [\d.]+-[\d.]+ "));
         Assert.That((string?[])[tiny.Result().Text("answer"), string.Concat(tiny.Html().Sentences())],
-            Has.All.Match(@"and at least [\d.]+ at"));
+            Has.All.Match(@"to at least [\d.]+ at"));
         Assert.That(Qualifiers(tiny.Result(), "diverged-execution-share"),
             Is.EqualTo((string[][])[[], ["lower-bound"]]));
         Assert.That((string[])[Csv(tiny, "arms.csv"), Csv(tiny, "divergence-rates.csv")],
@@ -81,7 +81,7 @@ public sealed partial class QualifiedAnswerTests
         using Tiny tiny = Case("better-under-a-condition");
         _ = tiny.Run();
         Assert.That(tiny.Result().Text("answer"),
-            Does.StartWith("short is best").And.Match(@"For short:\n  p99 finality.* \(away\): "));
+            Does.StartWith("short is best").And.Match(@"For short: p99 finality latency.* \(away\) \d"));
         Assert.That(Qualifiers(tiny.Result(), "wait-to-finality-p99").Count(texts => texts is ["condition"]),
             Is.EqualTo(2));
     }
@@ -126,8 +126,8 @@ public sealed partial class QualifiedAnswerTests
         Assert.That(decision.Texts("winners"), Is.EqualTo(["650ms+KI=0.06", .. decision.Texts("notRuledOut")])
             .And.Length.EqualTo(6));
         Assert.That(output, Does.Match(@" beats \S+; it is .* 5 other sets also beat ").And.Not.Contain("is best")
-            .And.Match(@"decide flowsim .* --(until-decided|seeds) \d+"));
-        Assert.That(output, Does.Match(@"For \S+ median finality: ([\d.]+) s, vs .* Results, .* \1 s "));
+            .And.Match(@"Next: flowsim .* --(until-decided|seeds) \d+"));
+        Assert.That(output, Does.Match(@"For \S+ median finality latency ([\d.]+) s, vs .* \1 s, better "));
     }
 
     [Test]
@@ -146,7 +146,7 @@ public sealed partial class QualifiedAnswerTests
     {
         using Tiny tiny = Case("signed-medians");
         Assert.That(Flat(tiny.Run().Output),
-            Does.Match(@"Absolute epoch end error \(margin 0\.10 s\) \S+ 0\.091 s \S+ 0\.026 s -0\.066 s "));
+            Does.Match(@"Absolute epoch end error 0\.091 s 0\.026 s, inconclusive vs shipped \(90% CI\) -0\.066 s "));
     }
 
     private static Tiny Case(string name) => new(AnswerCases.Text(name));

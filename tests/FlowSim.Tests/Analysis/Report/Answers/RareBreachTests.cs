@@ -10,15 +10,15 @@ public sealed class RareBreachTests
 
     [TestCase(CensoringKind.None, "worst: 40.0 s"), TestCase(CensoringKind.AtLeast, "worst: at least 40.0 s")]
     [TestCase(CensoringKind.InPart, "censored by a halt")]
-    public void The_short_answer_of_one_set_counts_the_runs_that_break_a_limit(CensoringKind censoring, string worst) =>
-        Assert.That(Short(Limited(P99, 25, null, Spiking("base", censoring))),
+    public void The_answer_of_one_set_counts_the_runs_that_break_a_limit(CensoringKind censoring, string worst) =>
+        Assert.That(Said(Limited(P99, 25, null, Spiking("base", censoring))),
             Does.Contain("base meets the limits in typical runs, but breaks one in 2 of 20 runs.")
                 .And.Contain($"base breaks {P99} ≤ 25 s in 2 of 20 runs ({worst}), although its median"));
 
     [Test]
     public void A_set_that_meets_the_limits_has_its_breach_told_although_it_does_not_win()
     {
-        string said = Short(Limited(P99, 25, null,
+        string said = Said(Limited(P99, 25, null,
             [.. Runs("steady", 20, _ => [(P99, 1)]), .. Spiking("spiky", CensoringKind.None)]));
         Assert.That(said, Does.Contain("steady and spiky meet the limits in typical runs.")
             .And.Contain($"spiky breaks {P99} ≤ 25 s in 2 of 20 runs"));
@@ -33,7 +33,6 @@ public sealed class RareBreachTests
         Assert.That(result.Decision!.Winners, Is.Empty);
         Assert.That(result.PartsShown().AffectedBy("limit"), Is.EqualTo(["a: 2", "b: 2"]));
         Assert.That(ResultText.SummaryLine(result), Does.StartWith("limit; "));
-        Assert.That(LimitChart.BuildKeyNumber(result, comparison, P99, "a")!.Change, Is.EqualTo("2/20 past limit"));
     }
 
     [Test]
@@ -46,13 +45,13 @@ public sealed class RareBreachTests
 
     [Test]
     public void An_unconfirmed_limit_is_told_although_the_answer_is_about_a_primary_metric() => Assert.That(
-        Short(Limited(P99, 25, null, Spiking("base", CensoringKind.None)[..3], P99)),
+        Said(Limited(P99, 25, null, Spiking("base", CensoringKind.None)[..3], P99)),
         Does.Contain($"base may break {P99} ≤ 25 s").And.Contain("It is broken in 2 of 3 runs."));
 
     [Test]
-    public void The_short_answer_names_the_sets_that_a_limit_rules_out() => Assert.That(
-        Short(Limited(P99, 25, null, [.. Set("a", (P99, 5)), .. Set("b", (P99, 9)), .. Set("c", (P99, 40))], P99)),
-        Does.Contain(" c (ruled out) 40").And.Contain("Ruled out: c (limit on p99"));
+    public void The_answer_names_the_sets_that_a_limit_rules_out() => Assert.That(
+        Said(Limited(P99, 25, null, [.. Set("a", (P99, 5)), .. Set("b", (P99, 9)), .. Set("c", (P99, 40))], P99)),
+        Does.Contain("Ruled out: c (limit on p99"));
 
     /// <summary>With no failure in n runs, the exact upper 97.5% bound is 1 - 0.025^(1/n).</summary>
     [TestCase(5, false), TestCase(35, false), TestCase(36, true)]
@@ -105,11 +104,11 @@ public sealed class RareBreachTests
                 [new VariantRuns("calm", runs)]),
         };
 
-    private static string Short(StudyComparison comparison)
+    private static string Said(StudyComparison comparison)
     {
         ScenarioResult result = SetEvaluation.Evaluate(comparison);
         using StringWriter text = new();
-        new AnswerWriter(text, null).Write(ResultText.Of(result).Parts);
+        ComposedAnswerWriter.WriteTerminal(text, ResultText.Of(result), columns: null);
         return string.Join(' ', text.ToString().Split([' ', '\n'], StringSplitOptions.RemoveEmptyEntries));
     }
 }

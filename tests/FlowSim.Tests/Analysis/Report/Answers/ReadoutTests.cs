@@ -2,7 +2,7 @@ using static FlowSim.Tests.Answers.DecisionTests;
 
 namespace FlowSim.Tests.Answers;
 
-/// <summary>The Answer reads out Results, on made-up runs.</summary>
+/// <summary>The Answer beside its table, on made-up runs.</summary>
 public sealed class ReadoutTests
 {
     private const string P50 = "wait-to-finality-p50", P99 = "wait-to-finality-p99", Timeouts = "local-timeouts";
@@ -15,10 +15,10 @@ public sealed class ReadoutTests
     {
         AnswerParts parts = PartsOf(Judged(InOrder(P50, P99), TradeOff));
 
-        Assert.That(parts.Answer.Skip(1).Chunk(2).Take(2).Select(list => list[0] + list[1]), Is.EquivalentTo([
-            "For a:  median finality: 1.00 s, vs 4.00 s with today",
-            "For b:  p99 finality: 6.00 s, vs 8.00 s with today"]));
-        Assert.That(parts.Results!.Blocks.Metrics(), Is.EqualTo(InOrder(P50, P99)));
+        Assert.That(parts.Answer.Skip(1).Take(2), Is.EquivalentTo([
+            "For a: median finality latency 1.00 s, vs 4.00 s with today.",
+            "For b: p99 finality latency 6.00 s, vs 8.00 s with today."]));
+        Assert.That(parts.Table!.Metrics(), Is.EqualTo(InOrder(P50, P99)));
 
         string[] InOrder(string first, string second) => isReversed ? [second, first] : [first, second];
     }
@@ -26,9 +26,9 @@ public sealed class ReadoutTests
     [Test]
     public void Results_gives_each_change_with_its_verdict()
     {
-        KeyTable results = PartsOf(Judged([P50, P99], TradeOff)).Results!;
+        Row row = PartsOf(Judged([P50, P99], TradeOff)).Table!.Rows[0];
 
-        Assert.That(results.Blocks[0].Rows.Select(row => (row.Change, row.Verdict)),
+        Assert.That(row.Cells.Select(cell => cell.RelativeChange?.Narrow.Text ?? "").Zip(row.Verdicts()),
             Is.EqualTo([("", ""), ("-75%", "better"), ("-50%", "better")]));
     }
 
@@ -38,7 +38,7 @@ public sealed class ReadoutTests
         AnswerParts parts =
             PartsOf(Judged([P50], Exact("today", (P50, 3)), Exact("a", (P50, 2)), Exact("b", (P50, 2.01))));
 
-        Assert.That(parts.Answer[0], Is.EqualTo("a beats today; it is ahead of b."));
+        Assert.That(parts.Answer[0], Is.EqualTo("a beats today; it is not shown to be better than b."));
     }
 
     [Test]
@@ -60,15 +60,16 @@ public sealed class ReadoutTests
             .. Exact("fast", (P50, 1), (Timeouts, 90)),
         ];
         SetLimit limit = new(new Limit(MetricCatalogue.Named(Timeouts), null, 30), null, []);
-        AnswerParts parts = PartsOf(Judged([P50], runs) with
-        {
-            Shortlist = Shortlist.Of([limit], [new VariantRuns("calm", runs)]),
-        });
+        StudyComparison comparison =
+            Judged([P50], runs) with { Shortlist = Shortlist.Of([limit], [new VariantRuns("calm", runs)]) };
+        AnswerParts parts = PartsOf(comparison);
+        ScenarioResult result =
+            SetEvaluation.Evaluate(comparison) with { Bounds = [.. BoundResult.OfLimits(comparison)] };
 
         Assert.That(parts.Answer[0], Does.StartWith("a is best among the sets that qualify"));
         Assert.That(parts.Answer[^1], Is.EqualTo("Ruled out: fast (limit on local timeouts)"));
-        Assert.That(parts.Results!.Blocks[0].Rows.Select(row => row.Label),
-            Is.EqualTo(["today", "a", "fast (ruled out)"]));
+        Assert.That(result.Screen().RowOf("limits:0").Texts().Select(text => text.Split(", ")[^1]),
+            Is.EqualTo(["met", "met", "missed"]));
     }
 
     [TestCase(30, "Only today qualifies.", "a")]
@@ -85,11 +86,11 @@ public sealed class ReadoutTests
         Assert.That(parts.Answer[0], Is.EqualTo(expected));
         Assert.That(parts.Answer.Where(line => line.Contains("limit")),
             Is.EqualTo([$"Ruled out: {ruledOut} (limit on local timeouts)"]));
-        Assert.That(parts.Answer, Has.One.Contains("1.00 s with a").And.None.StartsWith("For "));
+        Assert.That(parts.Answer, Has.None.StartsWith("For "));
     }
 
     [TestCase(1)]
-    [TestCase(9, "  median finality (slow): 5.00 s, vs 9.00 s with a")]
+    [TestCase(9, "For today: median finality latency (slow) 5.00 s, vs 9.00 s with a.")]
     public void A_condition_adds_a_line_only_if_it_has_another_leader(double slow, params string[] added)
     {
         StudyComparison comparison = Judged([P50], Exact("today", (P50, 3)), Exact("a", (P50, 2))) with
@@ -97,8 +98,8 @@ public sealed class ReadoutTests
             Conditions = [new("slow", Judged([P50], Exact("today", (P50, 5)), Exact("a", (P50, slow))))],
         };
 
-        Assert.That(PartsOf(comparison).Answer.Where(AnswerLines.IsItem),
-            Is.EquivalentTo(added.Append("  median finality (base case): 2.00 s, vs 3.00 s with today")));
+        Assert.That(PartsOf(comparison).Answer.Where(line => line.StartsWith("For ", StringComparison.Ordinal)),
+            Is.EquivalentTo(added.Append("For a: median finality latency (base case) 2.00 s, vs 3.00 s with today.")));
     }
 
     [Test]
@@ -109,15 +110,16 @@ public sealed class ReadoutTests
             Exact("today", (P50, 3), (Timeouts, 100), (PerBlock, 1)),
             Exact("a", (P50, 2), (Timeouts, 300), (PerBlock, 2)))));
 
-        Assert.That(said.Parts.Answer.TakeLast(2),
-            Is.EqualTo(["Against a:", "  local timeouts: 300 per 1000, vs 100 per 1000 with today"]));
-        BlockRow cost = said.DetailParts.Blocks.RowsOf(Timeouts)[1];
-        Assert.That((cost.Value, cost.Change, cost.Verdict), Is.EqualTo(("300", "+200", "worse")));
+        Assert.That(said.Parts.Answer[^1],
+            Is.EqualTo("Against a: local timeouts 300 per 1000, vs 100 per 1000 with today."));
+        Cell cost = said.DetailParts.Table!.RowOf(Timeouts).Cells[1];
+        Assert.That((cost.Text, cost.Change!.Narrow.Text, cost.Verdict),
+            Is.EqualTo(("300", "+200", CellVerdict.Worse)));
         Assert.That(said.Drawbacks, Has.One.Contains("block finalization time"));
     }
 
     [Test]
-    public void A_set_that_flow_go_lacks_is_marked_once([Values(3, 20)] int seeds)
+    public void A_set_that_flow_go_lacks_is_marked_once([Values(5, 20)] int seeds)
     {
         ScenarioResult result =
             SetEvaluation.Evaluate(Judged([P50, P99], [.. TradeOff[..2].Select(runs => runs[..seeds])]));

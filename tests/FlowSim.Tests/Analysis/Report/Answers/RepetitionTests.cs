@@ -1,6 +1,7 @@
 using System.Text.Json;
 using System.Text.RegularExpressions;
 using FlowSim.Tests.Divergence;
+using FlowSim.Tests.Generated;
 using FlowSim.Tests.Scenarios;
 
 namespace FlowSim.Tests.Answers;
@@ -49,24 +50,22 @@ public sealed class RepetitionTests
     [Test, Long]
     public void Without_a_metric_the_details_have_the_blocks_and_the_table_has_the_count()
     {
-        Assert.That(Diverging.Value.Parts.Results, Is.Null);
-        Assert.That(Diverging.Value.Details.Blocks.RowsOf("diverged-run").Select(row => row.Value),
-            Is.EqualTo(["2 of 2", "0 of 2"]));
-        Assert.That(PageAnswer.Of(Diverging.Value.Parts).AffectedBy("divergence"), Is.EqualTo(["loose: 2"]));
+        Assert.That(Diverging.Value.Parts.Table!.Rows.Where(row => row.Code is "diverged-run" or "divergence")
+            .Single().Texts(), Is.EqualTo(["2 of 2", "0 of 2"]));
     }
 
     [Test]
-    public void A_set_is_described_once_between_the_Answer_and_Results()
+    public void A_set_is_described_once_in_the_details()
     {
         using Tiny tiny = new(Compared);
         string terminal = tiny.AsTyped("run", "--details").Output;
         foreach (string text in (string[])[terminal, File.ReadAllText(Path.Combine(tiny.Derived, "summary.md"))])
         {
-            Assert.That(Regex.Matches(text, "(?m)(?<=^(## )?)(Answer|Sets|Results(?=,))|shorter views")
-                .Select(match => match.Value), Is.EqualTo(["Answer", "Sets", "shorter views", "Results"]));
+            Assert.That(Regex.Matches(text, "(?m)(?<=^(## )?)(Answer|Details)$|shorter views")
+                .Select(match => match.Value), Is.EqualTo(["Answer", "Details", "shorter views"]));
         }
 
-        Assert.That(tiny.PartsShown().Sets, Is.EqualTo([new LabelledLine("fast", "shorter views")]));
+        Assert.That(ResultText.Of(tiny.LastResult!).DetailParts.Notes, Has.One.EqualTo("fast: shorter views"));
     }
 
     [Test]
@@ -96,7 +95,8 @@ public sealed class RepetitionTests
         AnswerContent content =
             new() { Verdict = ["a is best.", "b is the next choice."], Evidence = ["a was run twice."] };
 
-        Assert.That(Composer.PartsOf(new ComposedAnswer { Claims = [.. content.ListClaims()] }).ClosingLines,
+        AnswerFit fit = new(FindingCatalogue.EmptyResult([]), content);
+        Assert.That(Composer.PartsOf(new ComposedAnswer { Claims = [.. fit.ListClaims()] }).ClosingLines,
             Is.EqualTo(["a is best.", "b is the next choice."]));
     }
 
@@ -108,9 +108,9 @@ public sealed class RepetitionTests
     {
         using StringWriter text = new();
         using Screen screen = new(text, columns: 20, rows: 3);
-        screen.Remember(new AnswerParts("Which?", [], ["early"], null, null, [], []) { ClosingLines = ["early"] });
+        screen.Remember(new AnswerParts("Which?", [], ["early"], null, [], []) { ClosingLines = ["early"] });
         screen.Remember(
-            new AnswerParts("Which?", ["Error: x"], ["late"], null, null, [], []) { ClosingLines = ["late"] });
+            new AnswerParts("Which?", ["Error: x"], ["late"], null, [], []) { ClosingLines = ["late"] });
         screen.Sharing(TextWriter.Null).Write(notes);
         screen.EndWithDecisions();
         Assert.That(text.ToString(), Is.EqualTo(isFull ? "\nDecision\n  Which?\n    Error: x\n    late\n" : ""));
@@ -135,6 +135,5 @@ public sealed class RepetitionTests
         Assert.That(Replayed(tiny).Select(run => run.Text("scenario")), Is.EqualTo(["tiny@down", "tiny@down"]));
     }
 
-    private static IEnumerable<JsonElement> Replayed(Tiny tiny) => tiny.Html().All("pictures")
-        .Where(picture => picture.Text("kind") is "software").SelectMany(picture => picture.All("runs"));
+    private static IEnumerable<JsonElement> Replayed(Tiny tiny) => tiny.Html().Items("replay.runs");
 }

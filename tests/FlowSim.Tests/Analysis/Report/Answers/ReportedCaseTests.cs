@@ -47,7 +47,7 @@ public sealed class ReportedCaseTests
                   - { name: candidate, constants: { KI: 0.1, KP: 0.4 }, hotstuff-min-timeout: 950ms }
             """));
         Assert.That(said.Conclusion, Does.StartWith("candidate beats shipped; ")
-            .And.Match(@"For candidate: median finality: \S+ s, vs \S+ s with shipped"));
+            .And.Match(@"For candidate: median finality latency \S+ s, vs \S+ s with shipped"));
         Assert.That(said.Source!.Decision!.NotRuledOut, Is.EqualTo(["KI=0.1", "longer"]));
     }
 
@@ -86,7 +86,7 @@ public sealed class ReportedCaseTests
             }, run => run.Spec.Seed);
         ulong[] lucky = [.. hasOutage[false].Take(8)];
         Assert.That(Result(WithSeeds($"[{string.Join(", ", lucky)}]")).Answer,
-            Does.StartWith("short is best in typical runs.\nFor short:\n  p99 finality")
+            Does.StartWith("short is best in typical runs.\nFor short: p99 finality latency")
                 .And.Contain("\n0 of 8 runs per set had node outages."));
         Assert.That(Result(WithSeeds($"[{string.Join(", ", lucky.Append(hasOutage[true].First()))}]")).Answer,
             Does.StartWith("No set is shown to beat ").And.Contain("\n1 of 9 runs per set had node outages."));

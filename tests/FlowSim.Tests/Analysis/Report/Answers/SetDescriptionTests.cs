@@ -14,8 +14,8 @@ public sealed class SetDescriptionTests
         using Tiny tiny = new();
         tiny.Run();
         File.WriteAllText(tiny.Scenario, Tiny.Text.Replace("name: slow", "name: slow\n        description: <b> 3 s"));
-        Assert.That(tiny.AsTyped("run", "--figures").Output,
-            Does.Contain("slow  <b> 3 s").And.Contain("\n0 runs simulated"));
+        Assert.That(tiny.Run("--figures").Output,
+            Does.Contain("slow: <b> 3 s").And.Contain("\n0 runs simulated"));
         Assert.That(new[] { tiny.Result(), tiny.Html() }.Select(json => json.GetProperty("descriptions").Text("slow")),
             Has.All.EqualTo("<b> 3 s"));
         Assert.That(File.ReadAllText(Path.Combine(tiny.Derived, "summary.md")),

@@ -35,8 +35,10 @@ public sealed class SetValueTests
             .And.Match(@"epoch.target-view-time +\| +800ms +\| +600ms +\| +600ms").And.Not.Contain("constants.KP"));
         Assert.That(tiny.Result().GetProperty("setValues").GetProperty("today").Text("hotstuff-min-timeout"),
             Is.EqualTo("1045ms"));
-        Assert.That(tiny.Html().GetProperty("values").Text("600ms-low-timeout"),
-            Is.EqualTo("target-view-time 600ms, hotstuff-min-timeout 845ms"));
+        Assert.That(tiny.Html().GetProperty("details").All("tables").SelectMany(table => table.All("rows"))
+                .Select(row => string.Join(' ', row.EnumerateArray())),
+            Is.SupersetOf((string[])
+                ["epoch.target-view-time 800ms 600ms 600ms", "hotstuff-min-timeout 1045ms 1045ms 845ms"]));
     }
 
     [Test]

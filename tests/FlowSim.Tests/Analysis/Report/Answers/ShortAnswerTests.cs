@@ -29,10 +29,13 @@ public sealed class ShortAnswerTests
     {
         ComposedAnswer answer = ResultText.Of(result);
         string said = Flat(Printed(result));
-        foreach (AnswerClaim claim in answer.Claims.Where(claim => claim.Section < Section.Details))
+        foreach (AnswerClaim claim in answer.Claims.Where(claim => claim.Section < Section.Assumptions))
             Assert.That(said, Does.Contain(Flat(claim.Sentence)));
 
-        foreach (FindingGroup finding in answer.Findings) Assert.That(said, Does.Contain($"[{finding.Code}]"));
+        if (answer.Findings is []) return;
+        IReadOnlyList<string> lines = answer.DetailParts.Findings;
+        foreach (FindingGroup finding in answer.Findings.Where(finding => finding.Code is not ""))
+            Assert.That(lines, Has.Some.EndsWith($"[{finding.Code}]"));
     }
 
     [Test]
@@ -43,16 +46,14 @@ public sealed class ShortAnswerTests
         StudyComparison comparison = Judged([P50], Runs("today", 10, seed => [(P50, before[seed])]),
             Runs("new", 10, seed => [(P50, after[seed])]));
         ScenarioResult result = SetEvaluation.Evaluate(comparison);
-        SummaryTable[] tables =
-            [ResultText.Of(result).Tables[0], StackedTable.Build(comparison, _ => true),
-                CompareTable.Build(comparison, _ => true)];
+        SummaryTable[] tables = [StackedTable.Build(comparison, _ => true), CompareTable.Build(comparison, _ => true)];
         foreach (string[] cells in tables.Select(table => table.Rows.SelectMany(row => row).ToArray())
-            .Append([MarginRow.Of(comparison.Metrics.First(compared => compared.Metric.Name is P50)).Cells[0].Text]))
+            .Append([result.Whole().RowOf(P50).Cells[1].Change!.Narrow.Text]))
             Assert.That(cells, Has.One.Match(@"^-2\.00(?! to)").And.None.StartsWith("-1.00"));
         string said = Printed(result);
-        Assert.That(said, Does.Contain("10 seeds can miss events that occur in under 26% of the runs."));
+        Assert.That(result.InDetails(), Has.One.StartsWith("10 seeds can miss events that occur in under 26%"));
         Assert.That(said, Does.Contain("-25%").And.Not.Contain("17%").And.Not.Contain("1.00 s"));
-        Assert.That(result.PartsShown().Results!.Blocks[0].Rows[1].Change, Is.EqualTo("-25%"));
+        Assert.That(result.Screen().Rows[0].Cells[1].RelativeChange!.Narrow.Text, Is.EqualTo("-25%"));
     }
 
     [Test]
@@ -66,7 +67,7 @@ public sealed class ShortAnswerTests
     }
 
     [Test]
-    public void Many_sets_and_long_descriptions_wrap_to_the_terminal([Values(40, 80, 100)] int columns)
+    public void Many_sets_fit_the_terminal_without_their_descriptions([Values(40, 80, 100)] int columns)
     {
         string text = string.Join(' ', Enumerable.Repeat("long", 30));
         ScenarioResult result = SetEvaluation.Evaluate(Judged([P50],
@@ -74,11 +75,11 @@ public sealed class ShortAnswerTests
         string said = Printed(
             result with { Descriptions = new Dictionary<string, string>() { ["sa"] = text } },
             columns);
-        Assert.That(said.Split('\n').TakeWhile(line => line is not "Next"), Has.All.Length.AtMost(columns));
-        Assert.That(Flat(said), Does.Contain($"Sets sa {text}"));
-        foreach (string set in result.Sets.TakeLast(9).Append("sa")) Assert.That(said, Does.Match($@"\n +{set}\s\s"));
-        Assert.That(said, Does.Contain("The details have 5 more sets."));
-        Assert.That(ResultText.Of(result).DetailParts.Blocks[0].Rows.Select(row => row.Label), Is.EqualTo(result.Sets));
+        Assert.That(said.Split('\n').TakeWhile(line => !line.StartsWith("Next: ", StringComparison.Ordinal)),
+            Has.All.Length.AtMost(columns));
+        Assert.That(said, Does.Not.Contain("long long"));
+        foreach (string set in result.Sets) Assert.That(said, Does.Match($@"\n +{set}\s\s"));
+        Assert.That(result.Whole().Places(), Is.EqualTo(result.Sets));
     }
 
     [Test, Long]
@@ -88,33 +89,33 @@ public sealed class ShortAnswerTests
         tiny.AsTyped("run", "--set", "rolling", "--seed", "1");
         PageAnswer story = tiny.PartsShown();
         Assert.That(story.Answer[0], Does.Match(@"^\w+ halted "));
-        Assert.That(story.Results!.Rows.Select(row => row.Cells[0].Text), Has.Some.Match(@"\w+-00\d.* at block \d+"));
-        Assert.That(story.LabelsOfProblem("halt"), Has.One.StartWith("cause: "));
+        Assert.That(story.Timeline.Select(entry => entry.Text), Has.Some.Match(@"\w+-00\d.* at block \d+"));
+        Assert.That(story.AffectedBy("halt"), Is.EqualTo(["1"]));
         using Tiny calm = new(Study);
         calm.AsTyped("run", "--set", "protocol-version", "--seed", "1");
-        Assert.That(calm.PartsShown().Answer, Has.One.Contain("no node diverged"));
+        Assert.That(calm.PartsShown().Absent, Does.Contain("a diverged node"));
 
         string notes = tiny.AsTyped("run").Error;
         PageAnswer all = tiny.PartsShown();
-        IReadOnlyList<BlockRow> rows = ResultText.Of(tiny.LastResult!).DetailParts.Blocks[1].Rows;
-        Assert.That(rows.Select(row => row.Label), Is.EqualTo(["protocol-version°", "rolling"]));
-        Assert.That(rows[0].Interval, Is.EqualTo(DivergenceRows.ZeroMark));
-        Assert.That(rows[1].Bar!.Low, Is.Positive);
+        Table table = tiny.LastResult!.Whole();
+        IReadOnlyList<Cell> cells = table.RowOf("diverged-execution-share").Cells;
+        Assert.That(table.Columns.Select(column => column.IsInFlowGo), Is.EqualTo([false, true]));
+        Assert.That(cells[0].IsByDesign);
+        Assert.That(cells[1].Value!.Low, Is.Positive);
         Assert.That(all.AffectedBy("halt").Single(), Does.Match("^rolling: [1-3]$"));
-        Assert.That(all.LabelsOfProblem("halt"), Has.Some.StartWith("cause: "));
-        Assert.That(string.Join(' ', tiny.LastResult!.AssumptionRows.Select(row => row.Text)),
+        Assert.That(string.Join(' ', tiny.LastResult!.AssumedValues.Select(value => value.Clause)),
             Does.Contain("100% of chunks").And.Contain("no bug"));
         Assert.That(notes, Does.Not.Contain("not implemented"));
     }
 
     [Test, Long]
-    public void A_node_that_diverges_on_the_old_version_is_in_a_block()
+    public void A_node_that_diverges_on_the_old_version_is_in_the_table()
     {
         using Tiny tiny = new(Architecture.Repository.Text("scenarios.yaml"));
         tiny.AsTyped("run", "--scenario", "joiner-memory-only");
         PageAnswer answer = tiny.PartsShown();
         Assert.That(answer.Answer, Has.One.Contain("the old image executed"));
-        Assert.That(ResultText.Of(tiny.LastResult!).DetailParts.Blocks[1].Rows.Single().Bar!.Value, Is.EqualTo(1));
+        Assert.That(tiny.LastResult!.Whole().RowOf("diverged-per-upgrade").Cells[0].Value!.Value, Is.EqualTo(1));
     }
 
     private static string Printed(ScenarioResult result, int? columns = null)

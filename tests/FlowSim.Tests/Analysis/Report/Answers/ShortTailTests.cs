@@ -44,7 +44,7 @@ public sealed class ShortTailTests
             ((BoundKey, UnknownCause?)[])[(BoundKey.Expect, null), (BoundKey.Limits, UnknownCause.ShortTail)]));
         Assert.That(Noted(result), Is.EqualTo([P99]));
 
-        string advice = ResultText.Of(result).Parts.Next.Single(line => line.Label is "lengthen").Text;
+        string advice = NextSteps.Hints(result, ResultText.Of(result)).First();
         ScenarioResult longer = Run(Offline, Bounds, advice.Split('\'')[1]);
         Assert.That(longer.Bounds.Select(bound => bound.Verdict), Is.All.EqualTo(BoundVerdict.Met));
         Assert.That(Noted(longer), Is.Empty);
@@ -80,8 +80,8 @@ public sealed class ShortTailTests
             .Select(run => run with { Periods = new([], SimTime.FromSeconds(seconds), Settling.Settled, []) }),
     ];
 
-    private static IEnumerable<string> Noted(ScenarioResult result) => ResultText.Of(result).Parts.Results!.Blocks
-        .Where(block => block.Notes.Any(note => note.Contains("too short"))).Select(block => block.Rows[0].Key!.Metric);
+    private static IEnumerable<string> Noted(ScenarioResult result) => result.Whole().MetricRows()
+        .Where(row => row.Cells.Any(cell => cell.Remark is "runs too short")).Select(row => row.Code);
 
     private static ScenarioResult Run(params string[] keys) => Simulate.Yaml(Text([Asked, .. keys])).Scenarios[0];
 }

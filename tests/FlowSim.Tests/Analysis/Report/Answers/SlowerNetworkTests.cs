@@ -81,12 +81,12 @@ public sealed class SlowerNetworkTests
     }
 
     [TestCase($"sets: [{Disks}]", "verdict", "fast is best")]
-    [TestCase("sweep: { processing.persist: [2ms, 80ms] }", "intervals", "without publication delay is")]
+    [TestCase("sweep: { processing.persist: [2ms, 80ms] }", "intervals", "delay, by processing persist")]
     public void The_suggested_metric_gives_what_its_label_promises(string sets, string label, string answer)
     {
         using Tiny tiny = new(Text("seeds: 1..8", sets));
 
-        Assert.That(tiny.Run().Output, Does.Contain($"{label}  write 'decides: [{Runtime}]'"));
+        Assert.That(tiny.Run().Output, Does.Contain($"{label}, write 'decides: [{Runtime}]'"));
         Assert.That(Run($"seeds: 1..8, decides: [{Runtime}]", sets).Answer, Does.Contain(answer));
     }
 
@@ -156,7 +156,7 @@ public sealed class SlowerNetworkTests
     }
 
     private static IEnumerable<string> Shown(ScenarioResult result) =>
-        ResultText.Of(result).Parts.Results!.Blocks.Select(block => block.Rows[0].Key!.Metric);
+        new MetricChoice(result).ListRelated();
 
     private static ScenarioResult Run(params string[] keys) => Simulate.Yaml(Text(keys)).Scenarios[0];
 }

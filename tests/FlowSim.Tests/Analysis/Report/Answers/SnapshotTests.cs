@@ -21,4 +21,9 @@ public sealed class SnapshotTests
         Wording.Matches($"{name}.txt", Wording.Of(tiny.Run().Output));
         Wording.Matches($"{name}-answer.txt", Wording.Of(tiny.AsTyped("run", "--workers", "1").Output));
     }
+
+    [Test, Long]
+    public void Each_other_kind_of_study_answers() => Wording.Matches("kinds.txt", string.Join('\n',
+        Simulate.Yaml(Repository.Text($"{Wording.Folder}kinds.yaml")).Scenarios
+            .Select(result => $"{result.Scenario}: {result.Question}\n{result.Answer}\n")));
 }

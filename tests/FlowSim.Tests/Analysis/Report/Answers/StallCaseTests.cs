@@ -12,7 +12,7 @@ public sealed class StallCaseTests
     public void A_halt_around_the_height_has_one_time_after_its_cause()
     {
         using Tiny tiny = new(AnswerCases.Text("one-halt-two-times"));
-        string said = tiny.AsTyped("run", "--workers", "1").Output;
+        string said = tiny.Run().Output;
         double halted = Seconds("Sealing halted at TIME"), restarted = Seconds("TIME +verification-001.* restart");
         Assert.That(halted - restarted, Is.InRange(0, 600));
 
@@ -54,7 +54,7 @@ public sealed class StallCaseTests
         ScenarioResult result = Case("crash-loop-is-healthy");
         Assert.That(result.Findings.Select(finding => finding.Code), Has.Member("crash-loop"));
         Assert.That(result.PartsShown().Answer, Has.Some.Contains("crashed"));
-        Assert.That(result.PartsShown().LabelsOfProblem("crash-loop"), Has.Some.Contain("bug"));
+        Assert.That(result.Whole().RowOf("crash-loop").Label, Does.Contain("bug"));
         Assert.That(result.PartsShown().AffectedBy("crash-loop"), Is.EqualTo(["2"]));
         Assert.That(result.Problems.Single(problem => problem.Kind is ProblemKind.ExpectationMissed).Status,
             Is.EqualTo(ResultStatus.CheckFailed));
@@ -79,8 +79,9 @@ public sealed class StallCaseTests
     public void The_cause_of_a_halt_names_the_crashes()
     {
         PageAnswer answer = Case("crash-untold").PartsShown();
-        Assert.That(answer.LabelsOfProblem("halt"), Has.One.EndWith("too few execution nodes after crashes"));
-        Assert.That(answer.LabelsOfProblem("crash-loop"), Has.One.Contain("bug"));
+        Assert.That(ResultText.Of(Case("crash-untold")).DetailParts.Findings,
+            Has.Some.Match(@"execution nodes.*\[halt\]"));
+        Assert.That(answer.ProblemsShown().First(problem => problem.Code is "crash-loop").Label, Does.Contain("bug"));
     }
 
     [Test]
@@ -89,7 +90,7 @@ public sealed class StallCaseTests
         ScenarioResult result = Case("keyless-after-dkg");
         Assert.That(result.Findings.Single(finding => finding.Code is "missing-beacon-keys").Scope.Set,
             Does.Contain("dkg"));
-        Assert.That(result.PartsShown().AffectedBy("missing-beacon-keys"), Is.EqualTo(["phase=dkg: 1"]));
+        Assert.That(result.PartsShown().AffectedBy("missing-beacon-keys").Single(), Does.EndWith("dkg: 1"));
         Assert.That(ResultText.Of(result).DetailParts.Findings, Has.One.Contain("2 of 10 nodes"));
     }
 
@@ -119,8 +120,7 @@ public sealed class StallCaseTests
         Assert.That(loop.Size?.Value, Is.EqualTo(run.Starts.Count(start => start.EndedBy is StopCause.Failure)));
         Assert.That(result.Problems.Select(problem => problem.Kind), Does.Contain(ProblemKind.ExpectationMissed));
         Assert.That(result.PartsShown().AffectedBy("crash-loop"), Is.EqualTo(["1"]));
-        Assert.That(result.PartsShown().Assumptions.Select(row => row.Text),
-            Has.One.Contain("of chunks on 1 execution node ("));
+        Assert.That(result.InDetails(), Has.One.Contain("of chunks on 1 execution node ("));
     }
 
     [Test]
@@ -140,10 +140,8 @@ public sealed class StallCaseTests
     public void The_story_of_one_run_comes_with_its_primary_metric()
     {
         using Tiny tiny = new(AnswerCases.Text("one-run-with-metric"));
-        tiny.AsTyped("run");
-        string[] timeline = [.. tiny.PartsShown().Results!.Rows.Select(row => row.Cells[0].Text)];
-        Assert.That(timeline, Has.One.StartWith("Sealing stops, as planned"));
-        Assert.That(timeline[^1], Does.Match(@"^Execution pause: \d+ s"));
+        Assert.That(tiny.Run().Output, Does.Match(@"\n +\d+ s  Sealing stops, as planned"));
+        Assert.That(tiny.LastResult!.Screen().RowOf("gap:sealing").Cells[0].Text, Does.Match(@"^\d+ s, planned$"));
     }
 
     [Test]
@@ -151,7 +149,7 @@ public sealed class StallCaseTests
     {
         ScenarioResult result = Case("scripted-repair");
         double seconds = RunStalls.HaltOf(result.Samples[0].Runs[0])!.Length.Seconds.Value;
-        Assert.That(result.PartsShown().LabelsOfProblem("halt")[0], Does.Contain("repaired"));
+        Assert.That(result.Whole().RowOf("halt").Label, Does.Contain("repaired"));
         Assert.That(ResultText.Of(result).Conclusion, Does.Contain($"{FormattedValue.Duration(seconds)}"));
         Assert.That(PeriodText.Length(result.Divergence!), Is.EqualTo("10 min"));
     }

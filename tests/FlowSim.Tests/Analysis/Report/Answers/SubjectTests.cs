@@ -44,17 +44,23 @@ public sealed class SubjectTests
         ScenarioFile.Of("s.yaml", File(keys, 1)).Scenarios[0].Subject!.Value.ToString(), Is.EqualTo(subject));
 
     [Test, Long]
-    public void A_rollout_of_flags_compares_latencies() => Assert.That(Printed(Simulated(Flags, 8)),
-        Does.Match("(?s)Median .*p99").And.Not.Match("(?<!no node )diverged"));
+    public void A_rollout_of_flags_compares_latencies()
+    {
+        ScenarioResult result = Simulated(Flags, 8);
+        Assert.That(result.Screen().RowOf("median-latency").Cells.Select(cell => cell.Value), Has.None.Null);
+        Assert.That(result.Whole().RowOf("highest-p99-latency").Cells.Select(cell => cell.Value), Has.None.Null);
+        Assert.That(Printed(result), Does.Not.Match("(?<![Nn]o node | a )diverged"));
+    }
 
     [Test, Long]
     public void Late_operators_without_a_phase_are_a_question_of_liveness()
     {
         ScenarioResult result = Simulated(ByVersion + Same + Late + "sweep: { late: [20%, 60%] }", 1);
         Assert.That(ResultText.Of(result).Conclusion,
-            Does.Match("60%: finalization stalled for .*, because .* lost its quorum"));
+            Does.Match("60%[^:]*: finalization stalled for .*, because .* lost its quorum"));
         Assert.That(Printed(result), Does.Not.Contain("halted runs").And.Not.Contain("More seeds"));
-        Assert.That(((Curves)Overview.Of(result, null, []).Charts[0]).Title, Does.StartWith("Finalization stall"));
+        Assert.That(((Curves)result.Picture()!).Title, Does.StartWith("Longest gap in"));
+        Assert.That(result.SweepCharts().Select(chart => chart.Title), Has.One.Contain("gap in finalization"));
     }
 
     [Long]
@@ -80,8 +86,8 @@ public sealed class SubjectTests
     public void A_bug_is_described_once_with_its_effect(string bug, string sets, string words)
     {
         string keys = $"{ByVersion}change: {{ bug: {{ chunks-affected: 1%, {bug} }} }}\n  {Short}{sets}";
-        Assert.That(ScenarioFile.Of("s.yaml", File(keys, 1)).Scenarios[0].StudyAssumptionRows
-            .Single(assumption => assumption.Label is "bug").Text, Does.StartWith($"A bug {words}"));
+        Assert.That(ScenarioFile.Of("s.yaml", File(keys, 1)).Scenarios[0].StudyAssumptions,
+            Has.One.Contains($"A bug {words}"));
     }
 
     private static string File(string keys, int seeds) => "format: 2\nscenarios:\n  - " + FormattableString.Invariant(

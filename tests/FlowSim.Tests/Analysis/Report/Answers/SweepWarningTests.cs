@@ -35,8 +35,10 @@ public sealed class SweepWarningTests
         tiny.AsTyped("run");
         IEnumerable<string> crashed = CsvRow.Read(tiny.Derived, AllRunsCsv.File)
             .Where(run => run.Number("symptom-crash-loop") > 0).CountBy(run => run["set"])
-            .Select(set => FormattableString.Invariant($"backup-age={set.Key}: {set.Value}"));
-        Assert.That(tiny.PartsShown().AffectedBy("crash-loop"), Is.EqualTo(crashed).And.Length.GreaterThan(1));
+            .Select(set => FormattableString.Invariant($"{set.Key}: {set.Value}"));
+        Assert.That(tiny.PartsShown().AffectedBy("crash-loop").Select(place => place.Replace("hcu ", "")).ToArray(),
+            Is.EqualTo(crashed).And.Length.GreaterThan(1));
+        Assert.That(tiny.LastResult!.Screen().Axis, Is.EqualTo("backup age"));
     }
 
     [Test]

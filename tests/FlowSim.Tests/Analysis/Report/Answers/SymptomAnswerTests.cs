@@ -55,8 +55,8 @@ public sealed class SymptomAnswerTests
 
     [Test]
     public void Compression_that_may_understate_a_stall_is_named() => Assert.That(
-        ResultText.Of(Case("compressed-back-off")).ListSentences(Section.Assumptions),
-        Has.Some.Contain("'time-compression: 1'"));
+        ResultText.Of(Case("compressed-back-off")).Parts.Assumptions.Single().Text,
+        Does.Contain("may shorten stalls"));
 
     [Test]
     public void Problems_keeps_every_set_with_a_symptom()

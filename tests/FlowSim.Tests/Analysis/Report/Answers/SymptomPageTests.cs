@@ -15,45 +15,27 @@ public sealed class SymptomPageTests
     {
         PageScenario page =
             PageOf(Sick("alone", 3, new Health { UnsealedShare = 0.97, WorstTransactionLoss = new(0.97) }));
-        PageRow row = page.Parts!.Problems!.Rows[0];
-        Assert.That((row.Cells[0].Text, row.Cells[0].Run?.Set), Is.EqualTo(("10 of 10", "alone")));
+        Assert.That(page.Parts.Table!.Lines.SelectMany(line => line.Cells).Select(cell => (cell.Text, cell.Run?.Set)),
+            Has.Member(("10 of 10", "alone")));
         Assert.That(page.Codes, Is.EqualTo(["unsealed-transactions"]));
-        Assert.That(page.Overview!.Numbers, Is.Empty);
         Assert.That(page.Triage!.IsUnexpected);
     }
 
     [Test]
     public void A_leader_with_a_symptom_is_green_nowhere()
     {
-        PageScenario page = About("fast", Set("slow", (P50, 3)), Sick("fast", 2, Fallback));
-        Assert.That(page.Overview!.Symptoms, Is.EqualTo(["fast: epoch fallback mode 10/10"]));
-        Assert.That(Tones(page), Has.None.EqualTo(Tone.Good));
-        Assert.That(page.Places[0].Text, Does.EndWith("epoch fallback mode 10/10").And.Not.Contain("best"));
+        ChartRow[] rows = RowsOf("fast", PageOf(Set("slow", (P50, 3)), Sick("fast", 2, Fallback)));
+        Assert.That(rows.Select(row => row.Tone), Is.Not.Empty.And.None.EqualTo(Tone.Good));
+        Assert.That(rows[0].Problem, Does.Contain("fallback mode").And.EndWith("10 of 10"));
     }
 
     [Test]
     public void A_leader_without_symptoms_stays_green()
     {
-        PageScenario page = About("fast", Sick("slow", 3, Fallback), Set("fast", (P50, 2)));
-        IReadOnlyList<KeyNumber> cards = page.Overview!.Numbers;
-        Assert.That((cards[0].Set, cards[0].Tone, page.Places[0].Text), Is.EqualTo(("fast", Tone.Good, "★ best")));
-        Assert.That(page.Overview.Symptoms, Is.Empty);
+        PageScenario page = PageOf(Sick("slow", 3, Fallback), Set("fast", (P50, 2)));
+        Assert.That(RowsOf("fast", page)[0], Has.Property("Tone").EqualTo(Tone.Good).And.Property("Problem").Empty);
         Assert.That(page.Triage!.IsUnexpected, Is.False);
     }
-
-    [Test]
-    public void The_set_that_watch_edits_shows_its_symptoms_although_another_leads()
-    {
-        PageScenario page = About("candidate", Set("slow", (P50, 3)), Set("fast", (P50, 1)),
-            Sick("candidate", 2, Fallback));
-        Assert.That((page.Overview!.Symptoms[0], page.Overview.Numbers[0].Set, page.Overview.Numbers[0].Tone),
-            Is.EqualTo(("candidate: epoch fallback mode 10/10", "candidate", Tone.Plain)));
-    }
-
-    [Test]
-    public void The_cards_describe_the_baseline_while_the_sliders_do() => Assert.That(
-        About("slow", Set("slow", (P50, 3)), Set("fast", (P50, 1))).Overview!.Numbers.Select(number => number.Set),
-        Is.Not.Empty.And.All.EqualTo("slow"));
 
     [Test]
     public void A_graver_symptom_ranks_its_scenario_first() => Assert.That(
@@ -77,9 +59,9 @@ public sealed class SymptomPageTests
                 seeds: [1]
                 upgrade-study: { strategies: {{strategies}}, rollout: { over: 1m } }
             """).Scenarios.Single();
-        var overview = Overview.Of(result, null, []);
-        Assert.That(overview.Charts.OfType<Intervals>().Where(chart => chart.IsRates), Is.Empty);
-        Assert.That(overview.More.OfType<Intervals>().Where(chart => chart.IsRates), Is.Not.Empty);
+        Assert.That(result.Picture(), Is.Not.Null.And.Not.InstanceOf<DivergencePicture>());
+        Assert.That(result.Page().Pages.SelectMany(page => page.Charts).OfType<Intervals>()
+            .Select(chart => chart.Title), Has.None.Match("(?i)diverged"));
     }
 
     [Test]
@@ -114,40 +96,25 @@ public sealed class SymptomPageTests
             .And.Contain($"unlike with '{all[0].Name}'"));
     }
 
-    [TestCase(1.5, @"^Vs base, mine lowers median finality latency by 0\.50* s \(2\d%\)\.$")]
-    [TestCase(3, @"^Vs base, mine raises median finality latency by 1\.0+ s \(\d\d%\)\.$",
-        "Against mine:", "  median finality: 3.04 s, vs 2.04 s with base")]
-    [TestCase(2, @"^mine is identical to base in median finality latency\.$")]
-    public void The_headline_and_the_drawbacks_describe_the_set_on_the_cards(
-        double latency, string headline, params string[] drawbacks)
+    [TestCase(1.5, "better"), TestCase(3, "worse")]
+    public void The_line_of_an_edit_is_about_its_set_although_another_leads(double latency, string verdict)
     {
-        const string Mine = "mine";
-        Measurement[][] sets = [.. (((string Name, double Value)[])[("base", 2), ("best", 1), (Mine, latency)])
+        Measurement[][] sets = [.. (((string Name, double Value)[])[("base", 2), ("best", 1), ("mine", latency)])
             .Select(set => Runs(set.Name, 40, seed => [(P50, set.Value + 0.002 * seed)]))];
-        PageScenario page = About(Mine, sets);
-        Assert.That(page.Parts!.Answer[0], Does.StartWith("best is best."));
-        Assert.That(page.Overview!.Numbers.Select(number => number.Set), Is.Not.Empty.And.All.EqualTo(Mine));
-        Assert.That(page.OfSubject!.Headline, Does.Match(headline));
-        Assert.That(page.OfSubject.Drawbacks, Is.EqualTo(drawbacks));
-        Assert.That(((string?[])["best", null]).Select(subject => About(subject, sets).OfSubject), Is.All.Null);
+        StudyComparison comparison = Judged([P50], sets);
+        Assert.That(new EditComparison(SetEvaluation.Evaluate(comparison), comparison, "mine", "base").Describe(),
+            Has.One.Items.And.One.Match($"^mine vs base: median finality latency .*, {verdict}.$"));
     }
 
     private static Measurement[] Sick(string set, double latency, Health health) =>
         [.. Set(set, (P50, latency)).Select(run => run with { Health = health })];
 
-    private static PageScenario PageOf(params Measurement[][] sets) => About(null, sets);
+    private static PageScenario PageOf(params Measurement[][] sets) =>
+        SetEvaluation.Evaluate(Judged([P50], sets)).Page();
 
-    private static PageScenario About(string? subject, params Measurement[][] sets)
-    {
-        StudyComparison comparison = Judged([P50], sets);
-        return new PageScenario("s", "?", comparison.Study.Sets, new PageCommand("s.yaml", ""), [], null)
-        { Subject = subject }.With(SetEvaluation.Evaluate(comparison), comparison);
-    }
-
-    private static IEnumerable<Tone> Tones(PageScenario page) =>
+    private static ChartRow[] RowsOf(string set, PageScenario page) =>
     [
-        .. page.Overview!.Numbers.Select(number => number.Tone), .. page.Places.Select(badge => badge.Tone),
-        .. page.Overview.Charts.Concat(page.Pictures).OfType<Intervals>().SelectMany(chart => chart.Facets)
-            .SelectMany(facet => facet.Rows).Select(row => row.Tone),
+        .. page.Pages.SelectMany(charts => charts.Charts).OfType<Intervals>().SelectMany(chart => chart.Facets)
+            .SelectMany(facet => facet.Rows).Where(row => row.Label == set),
     ];
 }

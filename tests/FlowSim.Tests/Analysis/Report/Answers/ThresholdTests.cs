@@ -28,17 +28,16 @@ public sealed class ThresholdTests
 
     [Test]
     public void A_cost_that_is_only_likely_is_named() => Assert.That(
-        Parts("9 8 7 6!", seeds: 6).Answer.SkipWhile(line => line is not "Against 7:").ElementAt(1),
-        Does.Match(@"local timeouts: 300\b.* \(likely worse\)$"));
+        Parts("9 8 7 6!", seeds: 6).Answer, Has.One.Match(@"^Against KP=7: local timeouts 300\b.* \(likely worse\)"));
 
     [Test]
     public void The_costs_are_named_also_if_no_level_breaks_the_limit() =>
-        Assert.That(Parts("9 8 7").Answer, Has.One.StartsWith("Against 7"));
+        Assert.That(Parts("9 8 7").Answer, Has.One.StartsWith("Against KP=7"));
 
     [Test]
     public void A_metric_that_only_a_limit_names_has_the_limits_verdict() => Assert.That(
-        Parts("9 7? 6!").Results!.Blocks[^1].Rows.Select(row => (row.Key!.Metric, row.Verdict)),
-        Is.EqualTo([(Lost, "meets limit"), (Lost, "may break limit"), (Lost, "breaks limit")]));
+        Parts("9 7? 6!").Table!.RowOf("limits:0").Texts().Select(text => text.Split(", ")[^1]),
+        Is.EqualTo(["met", "unknown", "missed"]));
 
     [TestCase("9 8 7 6!"), TestCase("6! 7 8 9"), TestCase("7 8 9 6!")]
     public void The_costs_are_those_of_the_last_value_that_meets_the_limit(string levels)
@@ -46,8 +45,7 @@ public sealed class ThresholdTests
         string[] answer = [.. Parts(levels).Answer];
 
         Assert.That(answer[1], Does.StartWith("7 is best"));
-        Assert.That(answer[Array.LastIndexOf(answer, "Against 7:") + 1],
-            Does.Match(@"local timeouts: 300\b.*, vs 100\b.* with 9$"));
+        Assert.That(answer, Has.One.Match(@"^Against KP=7: local timeouts 300\b.*, vs 100\b.* with 9\.$"));
     }
 
     [TestCase("3 2 1", true), TestCase("3 2 1!", false)]
@@ -58,11 +56,11 @@ public sealed class ThresholdTests
     [Test]
     public void Results_names_the_key_once_and_keeps_its_verdicts()
     {
-        KeyTable results = Parts("2 1 3").Results!;
+        Table table = Parts("2 1 3").Table!;
 
-        Assert.That(results.Caption, Is.EqualTo("10 runs per set, by KP, vs 2"));
-        Assert.That(results.Blocks[0].Rows.Select(row => (row.Label, row.Verdict)),
-            Is.EqualTo([("2", ""), ("1", "better"), ("3", "worse")]));
+        Assert.That((table.Axis, table.Baseline), Is.EqualTo(("KP", "2")));
+        Assert.That(table.Places().Zip(table.Rows[0].Verdicts()),
+            Is.EquivalentTo([("2", ""), ("1", "better"), ("3", "worse")]));
     }
 
     /// <summary>A lower value has a lower latency and more timeouts.</summary>

@@ -76,7 +76,7 @@ public sealed class TopicPairTests
                 Runs = [.. sample.Runs.Select(run =>
                     run with { Health = run.Health! with { Load = new(5, 100, 1, [8, 9], []) } })],
             })],
-        }, "from assumed processing times"),
+        }, "processing times set the capacity"),
         [Topic.Estimates] = (result => result with
         {
             ScheduleEstimates =
@@ -99,11 +99,14 @@ public sealed class TopicPairTests
                 })],
         }, "by stage is not stored"),
         [Topic.Expectations] = (result => result with { Expectations = [new("halted", null, null, 0, 2, 0)] },
-            "The expectation is met"),
+            "its expectation is met"),
         [Topic.Outages] = (result => result with { SeedsWithOutage = 1 }, "had node outages"),
         [Topic.Model] = (result => result with { TimeCompression = new(900) { ExceedsRule = true } },
             "Compression may bias this"),
     };
+
+    private static readonly Topic[] OnlyInDetails =
+        [Topic.Unchanged, Topic.Liveness, Topic.Estimates, Topic.Exposure, Topic.Budget];
 
     private static IEnumerable<TestCaseData> Pairs =>
         from arms in Enumerable.Range(1, Studies.Length)
@@ -122,11 +125,17 @@ public sealed class TopicPairTests
         ComposedAnswer answer = ResultText.Of(result);
         foreach ((string format, string text) in Formats(result))
         {
-            // The short answer leaves the details of methods to the full summary.
-            foreach (Topic topic in pair.Except(format is "short" ? [Topic.Estimates, Topic.Budget] : []))
-                Assert.That(text, Does.Match(Topics[topic].Words), $"{topic} in {format}");
-            foreach (AnswerClaim claim in answer.Claims.Where(answerClaim => answerClaim.Section < Section.Details))
+            // The screen leaves some topics to the details, and counts the lines of the others that do not fit.
+            bool isShort = format is "short";
+            string orCount = isShort ? @"|--details has \d+ more line" : "";
+            foreach (Topic topic in pair.Except(isShort ? OnlyInDetails : []))
+                Assert.That(text, Does.Match(Topics[topic].Words + orCount), $"{topic} in {format}");
+            foreach (AnswerClaim claim in answer.Claims.Where(own => own.Section < Section.Assumptions))
                 Assert.That(text, Does.Contain(Wording.Flat(claim.Sentence)), format);
+
+            // An assumption is printed as a clause, without its capital and its full stop.
+            foreach (AnswerClaim claim in answer.ClaimsIn(Section.Assumptions).Take(isShort ? 1 : int.MaxValue))
+                Assert.That(text, Does.Contain(claim.Sentence[1..^1]), format);
         }
     }
 
@@ -135,7 +144,8 @@ public sealed class TopicPairTests
     {
         ScenarioResult result = Topics.Values.Aggregate(Studies[1].Value, (value, topic) => topic.Add(value));
         Assert.That(ResultText.Of(result).Answer, Does.Match(
-            "^No verdict: .*After the rollout.*were not sealed.*Compression may bias this.*had node outages"));
+            "^The scenario passes.*No verdict: .*were not sealed.*Compression may bias this.*had node outages"));
+        Assert.That(result.InDetails(), Has.Some.StartWith("After the rollout"));
     }
 
     [Test, Long]
@@ -187,8 +197,7 @@ public sealed class TopicPairTests
         using StringWriter brief = new(), details = new();
         new AnswerWriter(brief, null).Write(ResultText.Of(result).Parts);
         ComposedAnswerWriter.WriteTerminal(details, ResultText.Of(result), null);
-        JsonElement page = Reported.Unpacked(PageBlock.Of(
-            new PageScenario("s", "", [], new PageCommand("s.yaml", ""), [], null).With(result), "").Data);
+        JsonElement page = Reported.Unpacked(PageBlock.Of(result.Page(), "").Data);
         JsonElement json = JsonDocument.Parse(ResultJson.Of(new FileResult("s.yaml", "", [result]))).RootElement;
         return new (string Name, string Text)[]
         {

@@ -18,19 +18,20 @@ public sealed class TourAnswerTests
             .Replace("- { metric: tx-unfinished, max: 0 }", "")
             .Replace("chunks-affected: 0.5%", "chunks-affected: 2%")
             .Replace("rollout: { over: 2m }", "rollout: { over: 2m, roles: execution-and-verification }");
-        string answer = Printed(tour, "--scenario", "upgrade-strategies").Split(" Results, ")[0];
+        string answer = Printed(tour, "--scenario", "upgrade-strategies");
 
-        Assert.That(answer, Does.Contain("No node diverged with hcu or protocol-version")
-            .And.Contain("hcu-mistake: 16 of 16 rejoins").And.Not.Contain("cannot separate"));
+        Assert.That(answer, Does.Contain("but not with hcu or protocol-version")
+            .And.Contain("hcu-mistake: nodes diverged in 16 of 16 runs").And.Not.Contain("cannot separate"));
         Assert.That(Regex.Count(answer, "operator actions"), Is.EqualTo(1));
     }
 
     [TestCase("across: epoch-switchover", "The next epoch started.")]
     [TestCase("roles: execution-and-verification", "The upgrade activated at")]
     public void A_successful_upgrade_says_what_it_achieved(string rollout, string achieved) => Assert.That(
-        Printed(SomeStudy.Text($"strategies: hcu, rollout: {{ {rollout} }}")),
-        Does.Contain(achieved).And.Contain("One seed shows what can happen")
-            .And.Contain("Verification nodes restart within 20 s after the height."));
+        Printed(SomeStudy.Text($"strategies: hcu, rollout: {{ {rollout} }}"), "--details"),
+        Does.Match($"{Regex.Escape(achieved)}.* the release has no bug.* Next: ")
+            .And.Contain("One seed shows what can happen")
+            .And.Contain("Assumed: verifiers restart within 20 s after the height"));
 
     [Test]
     public void Nodes_that_end_on_different_images_have_not_all_switched() => Assert.That(Printed($$"""
@@ -69,14 +70,18 @@ public sealed class TourAnswerTests
                   rollouts: [ { image: b, from: {{from}}, window: 1m, max-offline: 15% } ]
             """).Contains("The next epoch started", StringComparison.Ordinal), Is.EqualTo(isTold));
 
-    [TestCase(1000, "up to 26 of 243 transactions per run were lost; up to 84 transactions stayed unsealed in 2 of 3 "
-        + "runs 1000: no halt and no node diverged; nodes")]
-    [TestCase(12, "up to 18 of 243 transactions per run were lost")]
-    public void Lost_transactions_are_told_level_by_level(int limit, string named) => Assert.That(
-        Printed(SomeStudy.Text("strategies: hcu, rollout: { roles: execution-and-verification }",
-            $"sweep: {{ guarantee-limit: [1, 2, 3, 4, 5, {limit}] }}", "seeds: 1..3",
-            "faults: [ { crash: { role: consensus, count: 2 }, during: 20s..70s } ]")),
-        Does.Contain(named));
+    [Test]
+    public void Lost_transactions_are_told_level_by_level()
+    {
+        Table table = Simulate.Yaml(SomeStudy.Text("strategies: hcu, rollout: { roles: execution-and-verification }",
+            "sweep: { guarantee-limit: [1, 2, 3, 4, 5, 12, 1000] }", "seeds: 1..3",
+            "faults: [ { crash: { role: consensus, count: 2 }, during: 20s..70s } ]")).Scenarios[0].Whole();
+
+        Assert.That(table.RowOf("lost-transactions:outcome").Texts(), Has.Member("26").And.Member("18"));
+        Assert.That(table.RowOf("overdue-transactions").Texts(), Has.Member("84"));
+        Assert.That(table.RowOf("halt").Texts()[^1], Is.EqualTo("0 of 3"));
+        Assert.That(table.RowOf("diverged-run").Texts()[^1], Is.EqualTo("0 of 3"));
+    }
 
     [Test]
     public void Runs_in_which_only_verifiers_diverged_say_so() => Assert.That(
@@ -98,7 +103,7 @@ public sealed class TourAnswerTests
             decides: [wait-to-finality-p50, wait-to-finality-p99]
             sets: [ { name: defaults }, { name: long, hotstuff-min-timeout: 2500ms } ]
             expect: [ { metric: wait-to-finality-p50, max: 4s } ]
-        """), Does.Match(@"disturbance \(margin \S+ defaults 3\.\d+ s long [45]\.\d+ s \S+ \S+ to \S+ likely worse")
+        """), Does.Match(@"disturbance 3\.\d+ s [45]\.\d+ s, likely worse vs defaults \(90% CI\) \S+ \(\S+ to \S+\)")
         .And.Contain("≤ 4 s in the worst two minutes"));
 
     private static string Printed(string scenario, params string[] options)

@@ -26,11 +26,11 @@ public sealed class TypedAnswerTests
         ComposedAnswer answer = ResultText.Of(result with { HasStudyDefaults = false });
         double nodes = result.Find("diverged-per-upgrade", result.Sets[1])!.Estimate!.Value;
         Assert.That(nodes, Is.Positive);
-        Assert.That(Shown(answer.Parts.Results!.Blocks), Is.EqualTo(nodes).Within(1e-9));
-        Assert.That(Shown(answer.DetailParts.Blocks), Is.EqualTo(nodes).Within(1e-9));
+        Assert.That(Shown(answer.Parts.Table!), Is.EqualTo(nodes).Within(1e-9));
+        Assert.That(Shown(answer.DetailParts.Table!), Is.EqualTo(nodes).Within(1e-9));
 
-        static double Shown(IEnumerable<ResultBlock> blocks) =>
-            blocks.RowsOf(WindowMetrics.DivergedExecutionShare.Name)[1].Bar!.Value;
+        static double Shown(Table table) =>
+            table.RowOf(WindowMetrics.DivergedExecutionShare.Name).Cells[1].Value!.Value;
     }
 
     [Test]

@@ -48,30 +48,8 @@ public sealed class WholeAnswerTests
             + "restarts: { every: upgrade, for: 30s, of: { role: execution, count: 1 } } }",
             "sets: [{ name: safe }, { name: risky, returns-with: new-image }]");
         Assert.That(parts.Answer, Has.One.Contains("safe has no start").And.None.Contains("ended first"));
-        Assert.That(parts.Results!.Blocks.SelectMany(block => block.Rows).Select(row => row.Verdict),
-            Has.None.EqualTo("censored"));
+        Assert.That(parts.Table!.Rows.SelectMany(row => row.Verdicts()), Has.None.EqualTo("unknown"));
     }
-
-    [TestCase("faults: []", false), TestCase($"faults: [{SlowLink}]", true)]
-    public void A_condition_says_that_its_faults_add_to_the_others(string faults, bool adds)
-    {
-        string told = Premises(faults, $"conditions: [{{ name: bad, faults: [{Crash}] }}]")
-            .Single(row => row.Label is "bad").Text;
-        Assert.That(told, Does.StartWith(adds ? "In addition, 1 of 5" : "1 of 5"));
-    }
-
-    [TestCase("faults: [{ packet-loss: 1%, during: 0s.. }]", "faults")]
-    [TestCase("conditions: [{ name: lossy, faults: [{ packet-loss: 1%, during: 0s.. }] }]", "lossy")]
-    [TestCase("faults: [{ loss: 1%, during: 0s.. }]", null)]
-    public void Packet_loss_is_told_with_the_size_of_proposals(string faults, string? label)
-    {
-        AnswerParts parts = PartsOf(faults, "network: { sizes: { proposal: 30kB } }");
-        Assert.That(parts.Assumptions.Where(row => row.Text.Contains("A proposal has 30 kB")).Select(row => row.Label),
-            label is null ? Is.Empty : Is.EqualTo([label]));
-    }
-
-    private static IReadOnlyList<AssumptionRow> Premises(params string[] keys) =>
-        Simulate.Yaml(Text(keys)).Scenarios[0].AssumptionRows;
 
     private static AnswerParts PartsOf(params string[] keys) =>
         ResultText.Of(Simulate.Yaml(Text(keys)).Scenarios[0]).Parts;

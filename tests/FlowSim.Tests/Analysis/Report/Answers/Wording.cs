@@ -36,7 +36,7 @@ internal static partial class Wording
     [GeneratedRegex(@"^\d+/\d+ .*\n", RegexOptions.Multiline)]
     private static partial Regex ProgressLine();
 
-    [GeneratedRegex(@"^(\d+/\d+ runs|Results: |Report: |Next$| *Story of a run|  ([a-z ]+  )?flowsim "
+    [GeneratedRegex(@"^(\d+/\d+ runs|Results: |Report: |Next: | *Story of a run|  ([a-z ]+  )?flowsim "
         + @"|\d+ runs? simulated).*\n",
         RegexOptions.Multiline)]
     private static partial Regex Varying();

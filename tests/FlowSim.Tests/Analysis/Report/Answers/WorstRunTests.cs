@@ -13,10 +13,11 @@ public sealed class WorstRunTests
     {
         using Tiny tiny = new(Answered.Case("backup-sweep"));
         var answer = Answered.Of(tiny);
-        Assert.That(answer.Output, Does.Contain("[wrong-rules]"), "a milder warning is about the other set");
+        Assert.That(answer.Table.RowOf("wrong-rules").Cells.Select(cell => cell.Severity > 0),
+            Is.EqualTo([true, false]), "a milder warning is about the other set");
         Assert.That(AgreedRun(tiny, answer), Does.Contain("--set 4m "));
 
-        Assert.That(ChangeChart.Build(answer.Result)!.Conditions[0].Lines.DistinctBy(line => line.Pen.Colour),
+        Assert.That(answer.Result.Charts().Latency!.Conditions[0].Lines.DistinctBy(line => line.Pen.Colour),
             Has.Exactly(2).Items);
     }
 
@@ -40,10 +41,10 @@ public sealed class WorstRunTests
         Assert.That(AgreedRun(tiny, Answered.Of(tiny)), Does.StartWith("--scenario tiny@long "));
     }
 
-    /// <summary>The options of "see why", which must select the run that <c>explain</c> takes without any.</summary>
+    /// <summary>The next command's options, which must select the run that a bare <c>explain</c> takes.</summary>
     private static string AgreedRun(Tiny tiny, Answered answer)
     {
-        string options = Selection(answer.Parts.Next.Single(line => line.Label is "see why").Text);
+        string options = Selection(answer.Parts.Next.Single().Text);
         Assert.That(options, Is.EqualTo(Selection(tiny.Call("explain").Output)));
         return options;
 

@@ -20,7 +20,7 @@ public sealed class ControlAnswerTests
     {
         string answer = AnswerTo(Roles, "upgrade-study: { strategies: [hcu], drain: { window: 10s }, rollout: { roles: "
             + "execution-and-verification, late: { of: { role: execution, count: 1 }, by: 2m } } }");
-        Assert.That(answer, Does.StartWith("No clear harm came from late operators: median time to seal was "));
+        Assert.That(answer, Does.StartWith("No clear harm came from late operators."));
         Assert.That(answer, Does.Match("Either way, sealing (stalled|paused)"));
     }
 
@@ -29,7 +29,7 @@ public sealed class ControlAnswerTests
         AnswerTo(Roles, Written.AllRequireApprovals, "duration: 3m",
             "faults: [{ crash: { role: verification }, during: 30s..90s }]"),
         Does.Match(@"^Sealing stalled for \d+ s, because.* reached \d+ s \(1\d s without faults\)\.")
-            .And.Not.Contain("Either way"));
+            .And.Not.Match("(?i)either way"));
 
     [Test]
     public void A_longer_stall_that_both_have_hides_no_effect() => Assert.That(
@@ -40,7 +40,8 @@ public sealed class ControlAnswerTests
     [Test]
     public void A_halt_that_both_have_comes_first() => Assert.That(
         AnswerTo(Roles, Rollout.Replace("50s", "1h"), Harmless),
-        Does.StartWith("With or without faults, sealing halted").And.Not.Contain("No clear harm"));
+        Does.StartWith("The scenario fails, as sealing halted. With or without faults, sealing halted")
+            .And.Not.Contain("No clear harm"));
 
     [Test]
     public void A_study_has_the_answer_of_its_expansion()
@@ -51,8 +52,8 @@ public sealed class ControlAnswerTests
         ScenarioResult[] both = [.. ((string[])[text, ExpandedFile.TextOf(study, study.Scenarios)])
             .Select(yaml => Simulate.Yaml(yaml).Scenarios[0])];
         Assert.That(both.Select(result => result.Answer.Split('\n')[0]),
-            Is.All.EqualTo("Nodes diverged (1 of 3 execution nodes; none without early nodes)."));
-        Assert.That(both.Select(result => ResultText.Of(result).Parts.Problems!.Columns[^1].Heading),
+            Is.All.StartWith("Nodes diverged (1 of 3 execution nodes; none without early nodes), because"));
+        Assert.That(both.Select(result => result.Screen().Columns[^1].Heading),
             Is.All.EqualTo("without early nodes"));
     }
 
@@ -61,8 +62,8 @@ public sealed class ControlAnswerTests
     {
         using Tiny job = new(Text(Roles, Rollout, Harmless));
         job.Run();
-        IReadOnlyList<KeyColumn> columns = ResultText.Of(job.LastResult!).Parts.Problems!.Columns;
-        Assert.That(columns.Select(column => (column.Heading, column.Cells.Any(cell => cell.Run is not null))),
+        Table table = job.LastResult!.Whole();
+        Assert.That(table.Places().Select((name, i) => (name, table.Rows.Any(row => row.Cells[i].Run is not null))),
             Is.EqualTo([("as written", true), ("without faults", false)]));
     }
 

@@ -50,16 +50,13 @@ public sealed class ControlPropertyTests
             RecordStore.In(job.Results, Assert.Fail).Find, finished: [], requested: null)).Result;
     }
 
-    /// <summary>The rows that are no part of another, as a part may be listed only for the other column.</summary>
-    private static string[] Column(ScenarioResult result, int column)
-    {
-        KeyTable table = ResultText.Of(result).Parts.Problems!;
-        return [.. table.Rows.Zip(table.Columns[column].Cells).Where(pair => !pair.First.IsSubRow)
-            .Select(pair => $"{KeyOf(pair.First)}: {pair.Second.Text}")];
-
-        // A finding's words cover both columns, so only its code stays the same.
-        static string KeyOf(KeyRow row) => ProblemCounts.CodeIn(row.Label) is not "" and var code ? code : row.Label;
-    }
+    /// <summary>A column's cells with their codes. Only a column's harms give it a row in any table.</summary>
+    private static string[] Column(ScenarioResult result, int column) =>
+    [
+        .. from row in AnswerTable.Build(result)!.Rows
+           where row.Cells[column].Severity > 0 || row.Code is "median-latency" or "longest-time-to-seal"
+           select $"{row.Code}: {row.Cells[column].Text}",
+    ];
 
     private static IEnumerable<SymptomKind> Harms(ScenarioResult result) =>
         result.Samples[0].Symptoms.Select(symptom => symptom.Kind);

@@ -82,7 +82,8 @@ public sealed class OutcomeDataTests
     public void A_fault_that_never_began_gets_no_all_clear() => Assert.That(
         Run("nodes: { consensus: 4 }", "duration: 15s",
             "faults: [{ crash: { role: consensus, count: 1 }, during: 20s..30s }]").Answer,
-        Does.StartWith("The simulation ended too early, so a fault never began.").And.Not.Contain("No clear harm"));
+        Does.StartWith("The scenario fails, as the run ended too early.")
+            .And.Contain("so a fault never began.").And.Not.Contain("No clear harm"));
 
     [Test]
     public void Random_outages_that_no_run_drew_get_no_all_clear()

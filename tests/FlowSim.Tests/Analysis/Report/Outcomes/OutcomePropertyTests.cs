@@ -25,10 +25,9 @@ public sealed class OutcomePropertyTests
         using Tiny whole = new(yaml), sharded = new(yaml);
         (_, string terminal, string error) = whole.AsTyped("run", "--workers", "1");
         Assert.That(whole.Results, Does.Exist, error);
-        RenderedStudy study = RenderedStudy.Read(whole.Results, terminal, whole.Run().Output) with { Yaml = yaml };
         string context = $"{terminal}\nSeed {Text(seed)}: {yaml}";
         using IDisposable all = Assert.EnterMultipleScope();
-        Assert.That(LayoutRules.Violations(study), Is.Empty, context);
+        Assert.That(TableRules.Violations(whole.LastResult!), Is.Empty, context);
         ScenarioResult result = whole.LastResult!;
         AssertThatOlderRecordsDenyNothing(result);
         Assert.That(UntoldStalls(whole, result), Is.Empty, context);
@@ -42,7 +41,7 @@ public sealed class OutcomePropertyTests
     }
 
     private static string[] CellsOf(Tiny tiny) =>
-        [.. tiny.PartsShown().Problems!.Rows.SelectMany(row => row.Cells, (row, cell) => $"{row.Label}: {cell.Text}")];
+        [.. tiny.PartsShown().Table!.Lines.SelectMany(row => row.Cells, (row, cell) => $"{row.Label}: {cell.Text}")];
 
     /// <summary>The stalls and pauses of their own whose length is not in their run's story, even if that halts or
     /// omits events.</summary>
@@ -69,8 +68,14 @@ public sealed class OutcomePropertyTests
         ];
         return from pattern in patterns
                let sizes = TextSearch.Pattern(pattern).Matches(result.Answer).Select(told => told.Groups["size"].Value)
-               where sizes.Any() && !story.Contains(sizes.MaxBy(size => PrintedNumber.In(size)[0].Value)!)
+               where sizes.Any()
+               let worst = sizes.MaxBy(size => PrintedNumber.In(size)[0].Value)!
+               where !story.Contains(worst) && !HasLarger(pattern, worst)
                select $"{pattern}: {story}";
+
+        // A set's line has only its gravest outcomes, so the worst figure of a kind may be in the table alone.
+        bool HasLarger(string pattern, string size) => TextSearch.Pattern(pattern).Matches(story)
+            .Any(told => PrintedNumber.In(told.Groups["size"].Value)[0].Value > PrintedNumber.In(size)[0].Value);
     }
 
     /// <summary>The fates that the run's course contradicts. Another observer records that.</summary>
@@ -104,13 +109,13 @@ public sealed class OutcomePropertyTests
     private static void AssertThatOlderRecordsDenyNothing(ScenarioResult result)
     {
         Assert.That(Said(run => run with { Health = run.Health! with { Fates = null } }),
-            Does.Not.Match("(?i)no transaction was"));
+            Does.Not.Match("(?i)no transaction was|a lost transaction"));
         Assert.That(Said(run => run with { Health = run.Health! with { NodeFates = null } }),
             Does.Not.Match("caught up|stayed offline"));
         Assert.That(Said(run => run with { Health = null, Periods = null }),
             Does.Not.Match("(?i)no node was left|none of this"));
         Assert.That(Said(run => run with { Health = null, Periods = null, Disruptions = null }),
-            Does.Not.Match(@"(?im)nothing stalled|^ *Longest stall.*\bnone\b"));
+            Does.Not.Match(@"(?im)a stall of over|≤10 s"));
 
         string Said(Func<Measurement, Measurement> older)
         {

@@ -77,9 +77,9 @@ public sealed class SameRunsTests
                 seeds: 1..6
             """).Scenarios[0].PartsShown();
 
-        Assert.That(answer.Answer[0], Does.Match(@"^Finalization stalled for (up to )?6\d s, because"));
-        Assert.That(answer.CellsOf("Longest stall of finalization").Values.First(), Does.Match(@"^6\d s$"));
-        Assert.That(answer.Problems!.Rows.Select(row => row.Label), Has.None.Match(@"\d(?<!p99|p9)"));
+        Assert.That(answer.Answer[0], Does.Match(@"^Finalization stalled for (up to )?6\d s in 6 of 6 runs, because"));
+        Assert.That(answer.CellsOf("gap:finalization").Values.First(), Does.Match(@"^6\d s$"));
+        Assert.That(answer.AffectedBy("outage"), Is.Empty);
     }
 
     [Test]
@@ -97,7 +97,7 @@ public sealed class SameRunsTests
                 seeds: [1]
             """).Scenarios[0].PartsShown();
 
-        Assert.That(answer.CellsOf("Longest stall of sealing").Values.First(), Does.Match(@"^3\d s$"));
-        Assert.That(answer.CellsOf("Longest stall of execution").Values.First(), Does.Match(@"^3\d s$"));
+        Assert.That(answer.CellsOf("gap:sealing").Values.First(), Does.Match(@"^3\d s$"));
+        Assert.That(answer.CellsOf("gap:execution").Values.First(), Does.Match(@"^3\d s$"));
     }
 }

@@ -101,7 +101,8 @@ public sealed class MainPictureTests
             .Replace("seeds:", "processing: { load-state: 8s }\n    seeds:"));
         string[] diverged = [.. Rows(tiny, "divergence-cases.csv").Where(row => row["diverged-at [s]"] is not "")
             .Select(row => $"seed {row["seed"]}").Distinct()];
-        ILookup<string?, string?> squares = PictureOf(tiny).All("groups").Single().All("rows").Single().All("squares")
+        ILookup<string?, string?> squares = PictureOf(tiny).All("groups").Single().All("rows")
+            .Single(row => row.Text("set") is not null).All("squares")
             .ToLookup(square => square.GetProperty("outcome").Text("text"), square => square.Text("name"));
 
         Assert.That(squares["diverged outside the window"], Is.Not.Empty.And.SubsetOf(diverged));
@@ -176,8 +177,8 @@ public sealed class MainPictureTests
     [Test]
     public void Many_seeds_give_bars_and_no_divergence_gives_no_heights()
     {
-        using Tiny tiny = Run(Upgrade("1..41", "chunks-affected: 5%", "decides: [diverged-nodes]")
-            .Replace("execution: 5", "execution: 2"));
+        using Tiny tiny = Run(Upgrade("1..41", "chunks-affected: 0.0001%", "decides: [diverged-nodes]")
+            .Replace("execution: 5", "execution: 2").Replace("[hcu]", "[rolling]"));
         JsonElement row = PictureOf(tiny).All("groups").Single().All("rows").Single();
 
         Assert.That(row.All("squares"), Is.Empty);
@@ -203,7 +204,7 @@ public sealed class MainPictureTests
 
         Assert.That(label.Texts("rows"),
             Is.EqualTo(["restores a backup,", Invariant($"goes back to block {restored}")]));
-        Assert.That(tiny.Result().Text("answer"), Does.Contain("Why nodes diverged: after a restore from a backup, "));
+        Assert.That(tiny.Result().Text("answer"), Does.Contain("of the old rules, after a restore"));
     }
 
     [Test]
@@ -291,7 +292,7 @@ public sealed class MainPictureTests
     {
         Tiny tiny = Named(Gains);
         Assert.That(tiny.Result().GetProperty("decision").Text("outcome"), Is.Not.EqualTo("trade-off"));
-        Assert.That(tiny.Html().All("pictures").Concat(tiny.Html().GetProperty("overview").All("charts"))
+        Assert.That(tiny.Html().All("pages").SelectMany(page => page.All("charts"))
             .Select(panel => panel.Text("kind")), Has.No.Member("tradeoff"));
         Assert.That(Path.Combine(tiny.Derived, "trade-off.png"), Does.Exist);
     }
@@ -302,8 +303,8 @@ public sealed class MainPictureTests
         using Tiny tiny = Run(Delayed("{ name: defaults }, { name: low-gain, constants: { KI: 0.06 } }", "[1]")
             .Replace("epoch: { behind-schedule: 20s }",
                 "faults: [ { crash: { role: consensus, count: 3 }, during: 10s..80s } ]"), "--figures");
-        Assert.That(PictureOf(tiny).GetRawText(), Does.Not.Contain("stalls"));
-        Assert.That(Regex.Count(ExportedFigure.Of(tiny, MainPicture.Name).Text, "stalls 1/1"), Is.EqualTo(1));
+        Assert.That(PictureOf(tiny).GetRawText(), Does.Not.Contain("stalled"));
+        Assert.That(Regex.Count(ExportedFigure.Of(tiny, MainPicture.Name).Text, "finalization stalled"), Is.EqualTo(1));
     }
 
     private static JsonElement PictureOf(Tiny tiny) => tiny.Html().GetProperty("main");

@@ -45,11 +45,12 @@ public sealed class ReasonTests
         Assert.That(Reason(tiny), Is.Null);
     }
 
-    [TestCase(Gains, "summary.md"), TestCase(Rejoining, "divergence.md")]
-    public void Every_format_has_the_reason(string study, string markdown)
+    [TestCase(Gains, "summary.md", "Why "), TestCase(Rejoining, "divergence.md", "because the new image")]
+    public void Every_format_has_the_reason(string study, string markdown, string words)
     {
         Tiny tiny = Named(study);
-        string reason = Reason(tiny)!;
+        string reason = tiny.Result().Text("answer")!.Split('\n')
+            .Single(line => line.Contains(words, StringComparison.Ordinal));
         Assert.That(tiny.Html().GetProperty("parts").Texts("answer"), Has.Member(reason));
         Assert.That(Regex.Replace(File.ReadAllText(Path.Combine(tiny.Derived, markdown)), @"\s+", " "),
             Does.Contain(reason));
@@ -75,14 +76,16 @@ public sealed class ReasonTests
         using Tiny tiny = Run(Upgrade("1..2", "chunks-affected: 50%", "  outdated: { execution: 1 }"));
         Assert.That(Rows(tiny, "divergence-cases.csv").Where(row => row["diverged"] is "1").Select(row => row["image"]),
             Is.Not.Empty.And.All.EqualTo("older"));
-        Assert.That(Reason(tiny), Does.EndWith(": an outdated image executed blocks whose rules it lacks."));
+        Assert.That(WhyDiverged(tiny), Is.EqualTo("an outdated image executed blocks whose rules it lacks"));
     }
 
     [Test]
     public void An_answer_about_halts_names_the_sets_that_diverged()
     {
         using Tiny tiny = Run(File.ReadAllText(Named(Rejoining).Scenario).Replace("diverged-per-rejoin", "halted"));
-        Assert.That(Reason(tiny), Does.StartWith("Why nodes diverged: with mistake, the new image"));
+        Fact told = ResultText.Of(tiny.LastResult!).Facts.First(fact => fact.DivergedRole is not null);
+        Assert.That(told.Scope.Set, Is.EqualTo("mistake"));
+        Assert.That(told.Cause, Does.Contain("the new image"));
     }
 
     [Test]
@@ -90,7 +93,7 @@ public sealed class ReasonTests
     {
         using Tiny tiny = Run(Upgrade("1..2", "chunks-affected: 5%, bug: { chunks-affected: 50% }", "")
             .Replace("[hcu]", "[protocol-version]"));
-        Assert.That(Reason(tiny), Is.EqualTo("Why nodes diverged: a bug in their image changed a result."));
+        Assert.That(WhyDiverged(tiny), Is.EqualTo("a bug in their image changed a result"));
     }
 
     [Test]
@@ -100,8 +103,7 @@ public sealed class ReasonTests
         Dictionary<string, string>[] diverged =
             [.. Rows(tiny, "divergence-cases.csv").Where(row => row["diverged"] is "1")];
 
-        Assert.That(Reason(tiny),
-            Is.EqualTo("Why nodes diverged: the new image executed blocks that belong to the old rules."));
+        Assert.That(WhyDiverged(tiny), Is.EqualTo("the new image executed blocks of the old rules"));
         Assert.That(diverged, Is.Not.Empty);
         foreach (Dictionary<string, string> row in diverged)
         {
@@ -120,7 +122,7 @@ public sealed class ReasonTests
         Dictionary<string, string> first = Rows(tiny, "divergence-cases.csv")
             .First(row => (row["diverged"], row["role"]) is ("1", "execution"));
 
-        Assert.That(Reason(tiny), Does.Contain("old and new images gave different results for the same block"));
+        Assert.That(WhyDiverged(tiny), Is.EqualTo("old and new images disagreed on a block"));
         Assert.That(Executions(tiny, first).Select(entry => entry.Image).Distinct(), Is.EquivalentTo((int[])[0, 1]));
     }
 
@@ -130,8 +132,12 @@ public sealed class ReasonTests
     {
         using Tiny tiny = Run(Upgrade("1..2", change, "").Replace("[hcu]", "[rolling]"));
         Assert.That(Rows(tiny, "all-runs.csv").Select(row => row["diverged-run"]), Has.Member("1"));
-        Assert.That(Reason(tiny), Is.EqualTo(cause is null ? null : $"Why nodes diverged: {cause}."));
+        Assert.That(WhyDiverged(tiny), Is.EqualTo(cause));
     }
+
+    private static string? WhyDiverged(Tiny tiny) =>
+        Regex.Match(tiny.Result().Text("answer")!, @"odes diverged(\(.*?\)|[^;\n])*? because (?<cause>[^,;.\n]+)")
+            is { Success: true } found ? found.Groups["cause"].Value : null;
 
     private static string? Reason(Tiny tiny) => tiny.Result().Text("answer")!.Split('\n')
         .SingleOrDefault(line => line.StartsWith("Why ", StringComparison.Ordinal));

@@ -25,11 +25,13 @@ public sealed class SwitchoverChartTests
     }
 
     [TestCase(Epochs, true), TestCase("duration: 30s", false)]
-    public void Undisturbed_runs_have_the_chart_if_they_have_a_switchover(string keys, bool hasChart)
+    public void Undisturbed_runs_have_the_figure_if_they_have_a_switchover(string keys, bool hasFigure)
     {
         using Tiny tiny = new(Text(keys, "decides: [mean-view-time]"));
         tiny.AsTyped("run");
-        Assert.That(ChangeChart.Build(tiny.LastResult!) is not null, Is.EqualTo(hasChart));
+        Assert.That(tiny.LastResult!.Charts().Latency, Is.Not.Null);
+        Assert.That(new FigureFiles(new ScenarioOutcome(tiny.LastResult!, Runs: [])).Change() is not null,
+            Is.EqualTo(hasFigure));
     }
 
     [Test]
@@ -37,11 +39,11 @@ public sealed class SwitchoverChartTests
     {
         using Tiny tiny = new(Text(Epochs, "sweep: { KP: [1, 1.1, 1.2, 1.3, 1.4, 1.5, 1.6, 1.7, 1.8, 1.9] }"));
         tiny.AsTyped("run");
-        IReadOnlyList<TimeChart> charts = ChangeChart.Build(tiny.LastResult!)!.Conditions;
+        IReadOnlyList<TimeChart> charts = tiny.LastResult!.Charts().Latency!.Conditions;
 
         Assert.That(charts.Select(chart => chart.Name),
             Is.EqualTo(["8 of 10 sets (part 1)", "2 of 10 sets (part 2)"]));
         Assert.That(charts.SelectMany(chart => chart.Lines, (_, line) => line.Name).Distinct(),
-            Is.EquivalentTo(tiny.LastResult!.Sets));
+            Is.EquivalentTo(tiny.LastResult!.Charts().Table.Columns.Select(column => column.Heading)));
     }
 }

@@ -122,7 +122,7 @@ public sealed class MeasuredCauseTests
             """);
         tiny.Run();
 
-        Assert.That(tiny.LastResult!.Answer, Does.Match(@"met despite incorrect seals? .*0\.5"));
+        Assert.That(tiny.LastResult!.Answer, Does.Match(@"(?s) met .*incorrect result was sealed.*0\.5"));
     }
 
     [Test]
@@ -172,8 +172,7 @@ public sealed class MeasuredCauseTests
             """);
         tiny.Run();
 
-        Assert.That(tiny.PartsShown().Results!.Blocks.Select(block => block.Title),
-            Has.Some.StartWith("Node upgrades"));
+        Assert.That(tiny.LastResult!.Screen().Metrics(), Has.Member("diverged-per-node-upgrade"));
     }
 
     [Test]

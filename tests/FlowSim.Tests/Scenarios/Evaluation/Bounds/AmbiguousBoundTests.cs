@@ -99,7 +99,7 @@ public sealed class AmbiguousBoundTests
         using StringWriter plan = new();
         PlanText.Write(plan, Plan.Of(ScenarioFile.Load(job.Scenario)));
         Assert.That(plan.ToString(), Does.Contain(Meant));
-        Assert.That(job.AsTyped("run").Output, Does.Contain("\nBounds\n  unknown ").And.Contain(Meant));
+        Assert.That(job.Run().Output, Does.Contain("\nunknown: ").And.Contain(Meant));
 
         job.Call("check", "--accept", "first");
         (int code, string output, _) = job.Call("check");

@@ -92,8 +92,8 @@ public sealed class BoundScopeTests
         Assert.That(code, Is.EqualTo(expected.EndsWith("missed", StringComparison.Ordinal) ? 1 : 0));
     }
 
-    [TestCase(null, "All 2 expectations are met.")]
-    [TestCase("far", "1 expectation is met, and 1 was skipped.")]
+    [TestCase(null, "The scenario passes: both expectations are met.")]
+    [TestCase("far", "The scenario passes: 1 expectation is met, and 1 was skipped.")]
     [TestCase("bad", "No expectation applies")]
     public void The_answer_counts_the_skipped_expectations(string? variant, string answer)
     {
@@ -102,6 +102,16 @@ public sealed class BoundScopeTests
             + "{ metric: block-rate, min: 0.1, in: [far] } ]"]);
         (int code, string output, _) = job.AsTyped("run", variant is null ? [] : ["--scenario", $"tiny@{variant}"]);
         Assert.That((code, output.Contains(answer)), Is.EqualTo((0, true)), output);
+    }
+
+    [Test]
+    public void Robustness_says_that_an_expectation_is_judged_only_in_the_base_case()
+    {
+        using Tiny job = Job.Of([Job.Committee, "seeds: 1..2", "duration: 40s", "warmup-views: 5",
+            "decides: [wait-to-finality-p50]", "sets: [ { name: a }, { name: b, KI: 0.06 } ]",
+            "expect: [ { metric: mean-view-time, max: 2s } ]"]);
+        string output = Wording.Flat(job.AsTyped("robustness", "--workers", "1").Output);
+        Assert.That(output, Does.Contain("its expectation is met (judged only in the base case)"));
     }
 
     [TestCase("metric: symptoms, max: 0, set: own")]

@@ -12,7 +12,7 @@ public sealed class HeldRolloutTests
     private const string InTurn = "of: { role: execution }, from: 10s, wait-for: caught-up, max-offline: 25%";
     private const string Follower = " }, { image: new, of: { role: access }, from: 20s, after-previous: true";
     private const string Live = "expect: [ { metric: halted, max: 0 } ]";
-    private const string RunLonger = "lengthen|longer run|'duration|before the rollout";
+    private const string RunLonger = "lengthen|too short: write|longer run|'duration|before the rollout";
 
     [TestCase(Crashing, InTurn)]
     [TestCase(Crashing, InTurn + Follower)]
@@ -42,7 +42,7 @@ public sealed class HeldRolloutTests
         (int code, string text) =
             Run(Script(Crashing, $"of: {{ role: execution }}, from: 10s, {pace}"), Live, "duration: 2m");
         Assert.That(code, Is.EqualTo(1), text);
-        Assert.That(text, Does.Contain("[stuck-nodes]").And.Contain("lengthen the runs"));
+        Assert.That(text, Does.Contain("Nodes got stuck for good").And.Contain("lengthen the runs"));
     }
 
     [TestCase("processing: { execute-block: 50ms }",

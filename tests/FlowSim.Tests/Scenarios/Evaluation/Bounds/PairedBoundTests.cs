@@ -22,11 +22,11 @@ public sealed class PairedBoundTests
         foreach (string key in (string[])["expect", "limits"])
         {
             using Tiny job = With($"{key}: [ {{ metric: mean-view-time, {bound} }} ]");
-            (int code, string output, _) = job.AsTyped("run");
+            int code = job.AsTyped("run").Code;
             string verdict = expected.Split(' ')[1];
             Assert.That(job.Bounds().Fields("set", "verdict"), Is.EqualTo(new[] { expected }));
             Assert.That(code, Is.EqualTo((key, verdict) is ("expect", "missed") ? 1 : 0));
-            Assert.That(output, Does.Match($@"\nBounds\n  {verdict} .*mean-view-time.*: .*\d"));
+            Assert.That(job.LastResult!.Screen().RowOf($"{key}:0").Texts(), Has.One.Match($@"\d.*, {verdict}$"));
         }
     }
 

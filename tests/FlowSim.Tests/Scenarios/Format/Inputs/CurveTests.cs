@@ -21,7 +21,7 @@ public sealed class CurveTests
         Assert.That(ComposedAnswerWriter.Markdown(answer), Does.Not.Match("better|best").And.Contain("is no gain"));
         Assert.That(answer.Claims[0].Content.Values.Select(value => value.Value),
             Is.EqualTo(Values("wait-to-finality-p50")));
-        Assert.That(answer.Parts.Results!.Blocks[^1].Rows.Select(row => row.Bar!.Value),
+        Assert.That(answer.Parts.Table!.RowOf("protocol-runtime").Cells.Select(cell => cell.Value!.Value),
             Is.EqualTo(Values("protocol-runtime")));
 
         double[] Values(string metric) => [.. result.Sets.Select(set => result.Find(metric, set)!.Estimate!.Value)];
@@ -37,7 +37,7 @@ public sealed class CurveTests
         Assert.That(curve.Curve!.Levels.SelectMany(level => level.Decision.Winners), Is.EqualTo(["b+0s", "b+50ms"]));
         Assert.That(curve.Find("wait-to-finality-p50", "b+50ms")!.VersusBaseline! with { Set = "b", Reference = "a" },
             Is.EqualTo(alone.Find("wait-to-finality-p50", "b")!.VersusBaseline));
-        Assert.That(new FigureCharts(curve, null).Sweep[0].Series.Select(line => line.Name), Is.EqualTo(["a", "b"]));
+        Assert.That(curve.SweepCharts()[0].Series.Select(line => line.Name), Is.EqualTo(["a", "b"]));
     }
 
     [TestCase("crash.share: [60%, 0%, 40%]", "at 2 of 5 offline nodes (40%) and above")]
@@ -50,7 +50,7 @@ public sealed class CurveTests
     public void The_environment_is_the_axis_and_a_column_of_numbers()
     {
         ScenarioResult result = Run("sweep: { hotstuff-min-timeout: [2s, 3s], network.uplink: [100Mbps, 1Gbps] }");
-        Assert.That(new FigureCharts(result, null).Sweep[0].Levels.Select(level => level.Value).Distinct(),
+        Assert.That(result.SweepCharts()[0].Levels.Select(level => level.Position).Distinct(),
             Is.EqualTo((double?[])[1e8, 1e9]));
         using Tiny tiny = new(Text("sweep: { network.extra-rtt.eu-central-1: [50ms, 150ms] }"));
         tiny.Run();
@@ -59,19 +59,13 @@ public sealed class CurveTests
     }
 
     [Test]
-    public void Three_factors_give_panels_and_the_lowest_cell_without_a_verdict()
+    public void Three_factors_give_panels()
     {
         ScenarioResult result = Run(Asked, "seeds: 1..2", "sweep: { KP: [1, 2.0], KI: [0.06, 0.6], KD: [1, 3] }");
-        string lowest = result.Sets.MinBy(set => result.Find("wait-to-finality-p50", set)!.Estimate!.Value)!;
-        Assert.That((result.BestCell!.Cell.Set, result.BestCell.Own!.Set), Is.EqualTo((lowest, "KP=2.0+KI=0.6+KD=3")));
-        Assert.That(ResultText.Of(result).Parts.Answer, Has.One.Contains($" s with {lowest} to "));
-        Assert.That(ResultText.Of(result).DetailParts.Sentences, Has.One.Contains("own values, KP=2.0+KI=0.6+KD=3"));
-        Curves chart = new FigureCharts(result, null).Sweep[0];
+        Assert.That(result.Sets[0], Is.EqualTo("KP=2.0+KI=0.6+KD=3"), "the own values are the baseline");
+        Curves chart = result.SweepCharts()[0];
         Assert.That(chart.Facets.Select(facet => (facet.Title, facet.Marks.Count())),
             Is.EqualTo([("KD 1", 4), ("KD 3", 4)]));
-        Assert.That(Sliders.Of(result.Sets.Select(set => (set, (IReadOnlyList<FactorLevel>)[.. result.LevelsOf(set)])))!
-            .Points.Select(point => string.Concat(point.Place)),
-                Is.EqualTo("000 001 010 011 100 101 110 111".Split(' ')));
     }
 
     [Test]
@@ -79,9 +73,9 @@ public sealed class CurveTests
     {
         ScenarioResult result = Run(Asked, "sweep: { target-view-time: [900ms, 800ms, 700ms] }");
         AnswerParts parts = ResultText.Of(result).Parts;
-        Assert.That(parts.Answer, Has.One.EndsWith("more blocks to execute than with 800ms"));
-        Assert.That(parts.Results!.Caption, Does.EndWith("vs 800ms"));
-        Assert.That(parts.Results.Blocks[0].Rows.Select(row => (row.Label, row.Verdict)),
+        Assert.That(parts.Answer, Has.One.EndsWith("more blocks to execute than with 800ms."));
+        Assert.That(parts.Table!.Baseline, Is.EqualTo("800ms"));
+        Assert.That(parts.Table.Places().Zip(parts.Table.Rows[0].Verdicts()),
             Is.EqualTo([("900ms", "worse"), ("800ms", ""), ("700ms", "better")]));
         Assert.That((result.Sets[0], result.Decision!.Reference), Is.EqualTo(("800ms", "800ms")));
         Assert.That(result.Estimates.Select(estimate => estimate.VersusBaseline?.Reference).OfType<string>().Distinct(),
@@ -101,7 +95,7 @@ public sealed class CurveTests
             Is.Not.Empty.And.All.Empty);
         Assert.That(result.Claims.Select(claim => claim.Sentence),
             Has.Some.Match("^Nodes diverged .* at every level of added link latency with rolling"));
-        Assert.That(new FigureCharts(result, null).Sweep[0].Levels.Select(level => level.Value).Distinct(),
+        Assert.That(result.SweepCharts()[0].Levels.Select(level => level.Position).Distinct(),
             Is.EqualTo((double?[])[0, 0.05]));
     }
 
@@ -113,7 +107,7 @@ public sealed class CurveTests
     {
         string[] causes = ["publication-delay-p50", "finality-p50"], runtime = ["protocol-runtime"];
         ScenarioResult result = Run("decides: [wait-to-finality-p50]", keys);
-        Assert.That(ResultText.Of(result).Parts.Results!.Blocks.Select(block => block.Rows[0].Key!.Metric)
+        Assert.That(new MetricChoice(result).ListRelated()
             .Select(PeriodMetrics.WithoutPeriod).Intersect([.. causes, .. runtime]),
             Is.EqualTo(areShown ? runtime : []));
         if (!areShown) return;
@@ -122,17 +116,21 @@ public sealed class CurveTests
         Assert.That(csv.ToString(), Does.Contain($",{causes[0]},").And.Contain($",{causes[1]},"));
     }
 
-    [TestCase("decides: [wait-to-finality-p50]")]
-    [TestCase("decides: [wait-to-finality-p50], sets: [{ name: a }, { name: b, hotstuff-min-timeout: 2s }]")]
-    public void A_disturbed_curve_gives_during_and_after_and_no_pooled_latency(string keys)
+    [TestCase("decides: [wait-to-finality-p50]", false)]
+    [TestCase("decides: [wait-to-finality-p50], sets: [{ name: a }, { name: b, hotstuff-min-timeout: 2s }]", true)]
+    public void A_disturbed_curve_gives_during_and_after_and_no_pooled_latency(string keys, bool hasVerdict)
     {
         ScenarioResult result = Run(keys, "duration: 9m", "sweep: { crash.share: [0%, 20%] }",
             "faults: [{ crash: { role: consensus, share: 20% }, during: 1m..90s }]");
         IEnumerable<double> told = ResultText.Of(result).Claims
             .Where(claim => claim.Section <= Section.Evidence)
             .SelectMany(claim => claim.Content.Values).Select(value => value.Value);
-        Assert.That(told, Is.EqualTo(Values("during").Concat(Values("after"))));
-        Assert.That(new FigureCharts(result, null).Sweep.Select(chart => chart.Facets[0].Marks.Count()),
+        Assert.That(told,
+            Is.EqualTo(hasVerdict ? Enumerable.Empty<double>() : Values("during").Concat(Values("after"))));
+        Row[] asked = [.. result.Screen().Rows.Where(row => row.Kind is RowKind.Asked)];
+        Assert.That(asked.SelectMany(row => row.Cells, (_, cell) => cell.Value!.Value),
+            Is.EquivalentTo(Values("during").Concat(Values("after"))));
+        Assert.That(result.SweepCharts().Select(chart => chart.Facets[0].Marks.Count()),
             Is.EqualTo([result.Sets.Count, result.Sets.Count]));
 
         IEnumerable<double> Values(string period) =>

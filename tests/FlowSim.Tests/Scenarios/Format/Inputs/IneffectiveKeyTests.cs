@@ -114,7 +114,8 @@ public sealed class IneffectiveKeyTests
         Assert.That(plan.ToString(), Does.Contain($"  warning: {Sentence} [no-effect]\n"));
         (int code, string answer, _) = tiny.AsTyped("run", "--workers", "1", "--set", "a");
         Assert.That(code, Is.Zero);
-        Assert.That(answer, Does.Contain("[no-effect]"));
+        Assert.That(Wording.Flat(answer).Split($"Warning: {Sentence}"), Has.Length.EqualTo(2));
+        Assert.That(tiny.Run("--set", "a").Output, Does.Contain("[no-effect]"));
         Assert.That(tiny.AsTyped("run", "--workers", "1", "--json").Output,
             Does.Contain("\"no-effect\"").And.Contain("parameters.constants.KP, parameters.constants.KI"));
         Assert.That(File.ReadAllText(Path.Combine(tiny.Derived, "summary.md")), Does.Contain(Sentence));

@@ -85,15 +85,15 @@ public sealed class InputTests
     [Long]
     public void A_sweep_of_words_marks_the_level_that_flow_go_lacks() => Assert.That(
         ResultText.Of(Simulate.Yaml(Study("sweep: { upgrade-study.verifiers: [by-operator, like-execution] }")
-            .Replace("1..2", "[1]")).Scenarios[0]).DetailParts.Blocks[0].Rows.Select(row => row.Label),
-        Is.EqualTo(["verifiers=by-operator", "verifiers=like-execution°"]));
+            .Replace("1..2", "[1]")).Scenarios[0]).Parts.Table!.Columns.Select(column => column.IsInFlowGo),
+        Is.EqualTo([true, false]));
 
     [Test]
     [Long]
     public void A_sweep_tells_both_sets_if_they_matter_more_than_its_factor() => Assert.That(
         Simulate.Yaml(Study("sweep: { diagnosis: [60s, 61s] }", "sets:", "- { name: prompt }",
             "- { name: slow, upgrade-study: { operators: { swap-delay: 2m } } }")).Scenarios[0].Answer,
-        Does.Match(@"slow\S*61s: .* for (up to )?2\.\d min").And.Match(@"prompt\S*61s: .* for up to \d+ s"));
+        Does.Match(@"61s with slow: .* for (up to )?2\.\d min").And.Match(@"with prompt: .* for up to \d+ s"));
 
     [Test]
     public void The_shared_schedule_allows_for_the_pipeline_of_every_set()

@@ -15,9 +15,11 @@ public sealed class LeadingOutcomeTests
         (string[] answer, string title, double[] drawn) = Run(Outages);
 
         Assert.That(answer[0], Does.StartWith("Finalization stalled").And.Contain("at outage length 20s and above"));
-        Assert.That(answer, Has.One.Match(@"^  70s: finalization stalled for 7\d s").And.One.StartWith("  5s: "));
-        Assert.That(title, Does.StartWith("Longest stall or pause"));
-        Assert.That(drawn, Is.EqualTo([0, 20, 70]).Within(3));
+        Assert.That(answer,
+            Has.One.Match(@"^  70s: finalization stalled for 7\d s").And.None.StartWith("  5s: finalization"));
+        Assert.That(title, Does.StartWith("Longest gap in finalization"));
+        // Without a stall, the gap is drawn as its bound of 10 s.
+        Assert.That(drawn, Is.EqualTo([10, 20, 70]).Within(3));
     }
 
     [Test]
@@ -36,7 +38,7 @@ public sealed class LeadingOutcomeTests
     {
         (string[] answer, string title, double[] drawn) = Run("sweep: { target-view-time: [800ms, 400ms] }");
 
-        Assert.That(answer[0], Is.EqualTo("Median finality latency was longest at target view time 800ms."));
+        Assert.That(answer[0], Does.Match("^Median finality latency was .* at target view time 800ms, vs .* at 400ms"));
         Assert.That(title, Does.StartWith("Median finality latency"));
         Assert.That(drawn[1], Is.GreaterThan(1.5 * drawn[0]));
     }
@@ -46,7 +48,8 @@ public sealed class LeadingOutcomeTests
     {
         (string[] answer, string title, _) = Run(Outages, "decides: [longest-finality-gap]");
 
-        Assert.That(answer[0], Does.Match("^Longest finalization stall is .* at outage length 5s, .* at 20s and"));
+        Assert.That(answer[0],
+            Does.Match("^Longest finalization stall.*, by outage length: from .* at 5s to .* at 70s"));
         Assert.That(answer[1], Does.Match("^Finalization stalled .* 70s"));
         Assert.That(title, Does.StartWith("Longest finalization stall"));
     }
@@ -64,8 +67,8 @@ public sealed class LeadingOutcomeTests
 
         Assert.That(answer[0], Does.EndWith("longest at late operators 90%."));
         Assert.That(answer, Has.One.Match(@" 0%: .*paused for .*4\d s").And.One.Match(@"90%: .*stalled .*3\.\d min"));
-        Assert.That(title, Does.StartWith("Longest stall or pause"));
-        Assert.That(drawn, Is.EqualTo([44, 210]).Within(15));
+        Assert.That(title, Does.StartWith("Longest gap in sealable execution"));
+        Assert.That(drawn.Select(minutes => 60 * minutes).ToArray(), Is.EqualTo([44, 210]).Within(15));
     }
 
     [Test, Long]
@@ -84,7 +87,7 @@ public sealed class LeadingOutcomeTests
                   max-offline: 10% }] }
             """);
 
-        Assert.That(answer, Has.One.Match(@"90%: .*activated at [45]\.\d min").And.One.Match("67%: .*activated at"));
+        Assert.That(answer, Has.One.Match(@"activated at [45]\.\d min at 90%, vs \d+ s at 67%"));
     }
 
     private static (string[] Answer, string Title, double[] Drawn) Run(params string[] keys)

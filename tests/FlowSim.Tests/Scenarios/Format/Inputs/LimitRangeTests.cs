@@ -69,9 +69,9 @@ public sealed partial class LimitRangeTests
 
         Assert.That(parts.Answer[0], Does.StartWith("The limit on views without a finalized block is met for offline ")
             .And.EndWith("at 0%, but not at 1 of 10 nodes (10%)."));
-        Assert.That(parts.Results!.Blocks[0].Rows.Select(row => row.Verdict), Is.All.Empty);
-        Assert.That(parts.Results.Blocks[0].Rows.Select(row => row.Change), Has.Some.Not.Empty);
-        Assert.That(Drawn(tiny), Is.EqualTo(("views without a finalized block", 50)));
+        Assert.That(parts.Table!.Rows[0].Verdicts(), Is.All.Empty);
+        Assert.That(parts.Table.Rows[0].Cells.Select(cell => cell.Change), Has.Some.Not.Null);
+        Assert.That(Drawn(tiny), Is.EqualTo(("limit lost-views", 50)));
     }
 
     [Test, Long]
@@ -84,16 +84,16 @@ public sealed partial class LimitRangeTests
         AnswerParts parts = ResultText.Of(tiny.LastResult!).Parts;
 
         Assert.That(parts.Answer[0], Does.EndWith("is met for target-view-time at 800ms, but not at 30ms."));
-        Assert.That(parts.Results!.Blocks[^1].Rows.Select(row => row.Verdict),
-            Is.EqualTo(["meets limit", "breaks limit"]));
-        Assert.That(Drawn(tiny), Is.EqualTo(("share of runs off schedule", 0)));
+        Assert.That(parts.Table!.RowOf("limits:0").Texts().Select(text => text.Split(", ")[^1]),
+            Is.EqualTo(["met", "missed"]));
+        Assert.That(Drawn(tiny), Is.EqualTo(("limit off-schedule", 0)));
     }
 
     /// <summary>The main picture's metric, and the top of its allowed range.</summary>
     private static (string, double) Drawn(Tiny tiny)
     {
         System.Text.Json.JsonElement main = tiny.Html().GetProperty("main");
-        return (main.Text("name")!.ToLowerInvariant(),
+        return (main.Text("title")!.ToLowerInvariant().Split([" at most", " ≤", " (", ","], StringSplitOptions.None)[0],
             main.All("facets")[0].GetProperty("band").GetProperty("high").GetDouble());
     }
 

@@ -16,10 +16,11 @@ public sealed class SimulatedLevelTests
         Assert.That(result.Claims[0].Sentence,
             Does.Contain(" at 3 of 10 offline nodes (30%) and above, "));
         Assert.That(result.Claims.Select(claim => claim.Sentence),
-            Has.Some.Contains("1 of 10 consensus nodes (10%) is offline"));
+            Has.Some.Contains("19% to 1 of 10 nodes (10%)"));
         Assert.That(result.Findings.Single(finding => finding.Code is "no-effect").Message,
             Does.Contain("round down to the same 3 of 10 nodes"));
         Assert.That(Stops(result), Is.EqualTo(["0%", "10%", "30%"]));
+        Assert.That(result.Whole().Places(), Is.EqualTo(["0%", "10%", "30%", "30% (written 34%)"]));
         Assert.That(result.LevelsOf("share=34%").Single().Value, Is.EqualTo(0.34));
     }
 
@@ -45,7 +46,7 @@ public sealed class SimulatedLevelTests
     {
         ScenarioResult result = Run(Ten, faults, "sets: [{ name: base }]", $"map: {{ x: {{ name: offline, {axis} }}, "
             + "y: { name: set, sets: [base] }, outcome: { metric: lost-views, max: 0 } }");
-        Assert.That(ResultText.Of(result).Parts.Results!.Columns.Skip(1).Select(column => column.Heading),
+        Assert.That(result.Whole().Columns.Select(column => column.Heading).Distinct().Skip(1),
             Is.EqualTo(["1 of 10 nodes (10%)", "3 of 10 nodes (30%)"]));
         Assert.That(result.Map!.Cells[^1].X, Does.StartWith("34"));
     }
@@ -55,14 +56,14 @@ public sealed class SimulatedLevelTests
     {
         ScenarioResult result = Run("faults: [{ crash: { role: consensus }, during: 60s..90s }], duration: 8m",
             "decides: [longest-finality-gap], sweep: { crash.during: [60s..360s, 60s..70s, 60s..150s] }");
-        Assert.That(result.Answer, Does.Match(@"at outage length 10s, .* at 90s and .* at 300s\.")
-            .And.Contain("at 90s and above"));
+        Assert.That(result.Answer, Does.Match(@"by outage length: from .* at 10s to .* at 300s")
+            .And.Contain("90s and above"));
         Assert.That(Stops(result), Is.EqualTo(["10s", "90s", "300s"]));
         Assert.That(result.Levels.Select(entry => entry.Level.Value), Is.All.Null);
     }
 
     private static IEnumerable<string> Stops(ScenarioResult result) =>
-        new FigureCharts(result, null).Sweep[0].Stops.Select(stop => stop.Label);
+        result.SweepCharts()[0].Stops.Select(stop => stop.Label);
 
     private static ScenarioResult Run(params string[] keys) => Simulate.Yaml(Text(keys)).Scenarios[0];
 }

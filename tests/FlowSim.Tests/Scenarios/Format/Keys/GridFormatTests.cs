@@ -104,7 +104,7 @@ public sealed class GridFormatTests
             Assert.That(tables, Does.Match(@"\| away +\| restarted-unchanged at execution-003 +"
                 + @"\| 0 of 4 \(0%; 95% CI 0 to 84%\) +\| 0 of 2 \(0%; 95% CI 0 to 84%\) +\|"));
             Assert.That(output, Does.Contain("[divergence]"));
-            Assert.That(output, Does.Match(@"\nheld +0/2 not met +0/2 not met\n"));
+            Assert.That(output, Does.Match(@"'held' +0 of 2 +0 of 2\n"));
             Assert.That(File.ReadLines(Path.Combine(tiny.Derived, "grid.csv")).Count(), Is.EqualTo(13));
         }
 

@@ -64,8 +64,11 @@ public sealed class SetConfigKeyTests
         using Tiny tiny = new(Text($"{Set(At("10s", Faster), At("2m", "cruise-ctl-enabled: false"))}; {Small}; "
             + $"faults: [ {Crash("consensus-001", "9s..11s")}, {Crash("consensus-002", "30s..31s")} ]"));
 
-        Assert.That(tiny.AsTyped("run").Output, Does.Contain("An offline node missed a live change")
-            .And.Contain("A restart undid a live change").And.Contain("[early-end]"));
+        Assert.That(tiny.AsTyped("run").Output,
+            Does.Contain("Nodes lacked a live change").And.Contain("An action came too late"));
+        Assert.That(string.Join(' ', ResultText.Of(tiny.LastResult!).DetailParts.Findings),
+            Does.Contain("An offline node missed a live change")
+                .And.Contain("A restart undid a live change").And.Contain("[early-end]"));
         Assert.That(tiny.AsTyped("explain").Output,
             Does.Contain("consensus-001 fails to get").And.Contain("consensus-002 loses"));
     }

@@ -121,8 +121,7 @@ public sealed class FlowGoDefaultTests
         PlannedRun run = PlanStudy("mainnet-2025", $"{study} }}", Tiny)[0];
         Assert.That(run.Spec.Upgrade!.Rollouts.Single(rollout => HasExecutors(rollout, run.Spec)).WaitsForCatchUp,
             Is.True);
-        Assert.That(run.Scenario.StudyAssumptionRows.Select(assumption => assumption.Text),
-            Has.Some.Contain("instead of 'over'"));
+        Assert.That(run.Scenario.StudyAssumptions, Has.Some.Contain("instead of 'over'"));
         Assert.That(() => PlanStudy("mainnet-2025", $"{study}, wait-for: caught-up }}", Tiny),
             Throws.TypeOf<ScenarioException>().With.Message.Contain("2m is too short"));
     }

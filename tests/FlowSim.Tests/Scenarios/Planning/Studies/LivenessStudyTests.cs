@@ -32,7 +32,7 @@ public sealed class LivenessStudyTests
         ComposedAnswer answer = ResultText.Of(result);
         Assert.That(answer.Answer, Does.Match("43%.*: finalization stalled for 24 h, because consensus lost its"));
         Assert.That(answer.Answer, Does.Not.Match("(?i)nothing stalled"));
-        Assert.That(answer.ListSentences(Section.Assumptions), Has.One.Contains("'time-compression: 1' under")
+        Assert.That(answer.InDetails(), Has.One.Contains("'time-compression: 1' under")
             .And.One.Contains($"--set {Quote.Argument(few.Key.Set)} --seed 1"));
         Assert.That(many["execution-paused"], Is.Null, "it would be the simulated 10 min");
         Assert.That(result.Divergence!.Arms.SelectMany(arm => arm.Stalls), Is.Empty);
@@ -48,7 +48,7 @@ public sealed class LivenessStudyTests
             LightLoad, "sweep: { late: [25%, 40%] }")).Scenarios.Single();
         Assert.That(result.Samples.Select(scope => scope.Runs[0].Find("finalization-stall")!.Value.Censoring),
             Has.All.EqualTo(CensoringKind.AtLeast));
-        Assert.That(ResultText.Of(result).ListSentences(Section.Assumptions),
+        Assert.That(result.InDetails(),
             Has.One.Contains($"--set {Quote.Argument(result.Samples[0].Runs[0].Key.Set)} --seed 2"));
     }
 
@@ -60,8 +60,7 @@ public sealed class LivenessStudyTests
             "sweep: { phase: [staking, dkg] }"));
         Assert.That(answer.Answer, Does.StartWith("Epoch fallback mode began with phase=dkg")
             .And.Match("phase=staking.*the next epoch started"));
-        Assert.That(answer.Parts.Problems!.Columns.Select(column => column.Heading),
-            Is.EqualTo(["phase=staking", "phase=dkg"]));
+        Assert.That(answer.Parts.Table!.Columns.Select(column => column.Group), Is.EqualTo(["staking", "dkg"]));
     }
 
     [TestCase("across: epoch-switchover", true), TestCase("phase: staking, late: { by: 1m }", true), Long]
@@ -69,7 +68,7 @@ public sealed class LivenessStudyTests
     public void The_answer_says_if_upgrades_avoid_the_dkg(string keys, bool avoids)
     {
         using Tiny tiny = new(Text($"strategies: [rolling], {Compatible}, rollout: {{ {keys} }}", Nodes, LightLoad));
-        Assert.That(Answered.Of(tiny).Parts.Assumptions.Select(row => row.Text),
+        Assert.That(Answered.Of(tiny).Result.InDetails(),
             Has.Exactly(avoids ? 1 : 0).Contains("avoid the DKG"));
     }
 

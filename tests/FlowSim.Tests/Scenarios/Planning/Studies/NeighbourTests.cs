@@ -29,7 +29,7 @@ public sealed class NeighbourTests
     [TestCase("", Beside, "15.3 min")]
     [TestCase(", observe: 5m", Beside, "5.3 min")]
     public void The_assumptions_give_the_time_after_the_rollout(string keys, string sets, string time) => Assert.That(
-        Runs($"strategies: rolling{keys}", sets)[0].Scenario.StudyAssumptionRows.Select(assumption => assumption.Text),
+        Runs($"strategies: rolling{keys}", sets)[0].Scenario.StudyAssumptions,
         Has.Member($"The observation ends {time} after the rollout."));
 
     [Test]

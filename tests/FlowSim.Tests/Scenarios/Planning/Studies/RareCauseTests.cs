@@ -34,7 +34,7 @@ public sealed class RareCauseTests
         Assert.That(without.Risk.High, Is.EqualTo(1 - Math.Pow(0.025, 4.0 / seeds)).Within(1e-3));
         Assert.That(result.Answer, Does.Contain("not in flow-go"));
         Assert.That(new object?[] { result.Divergence, result.DivergenceRates }, Has.All.Null);
-        Assert.That(ResultText.Of(result).ListSentences(Section.Assumptions), Has.Some.Contain(
+        Assert.That(result.InDetails(), Has.Some.Contain(
             $"{RareCauseText.Chance(with.Risk.Low.Value)} to {RareCauseText.Chance(with.Risk.High.Value)}"));
     }
 

@@ -18,7 +18,7 @@ public sealed class SporkStudyTests
         Assert.That((spork.At - run.Scenario.StudyActivation!.Value).TotalSeconds, Is.InRange(0, 1));
         Assert.That(spork.Preparation.TotalSeconds, Is.EqualTo(150 * 60));
         Assert.That(run.Spec.Upgrade.Rollouts, Is.Empty);
-        Assert.That(run.Scenario.StudyAssumptions, Has.Some.Contains("root snapshot is ready after 150 min"));
+        Assert.That(AssumedValues.Sentences([run]), Has.Some.Contains("root is ready after 150 min"));
     }
 
     [Test]

@@ -28,15 +28,11 @@ public sealed class StudyDescriptionTests
 
     [Test]
     [Long]
-    public void The_details_do_not_repeat_the_assumptions()
+    public void The_details_give_each_input_once()
     {
         ScenarioResult result = Simulate.Yaml(Text("strategies: hcu, rollout: { over: 60s }, restarts: { every: 47m }",
             Few)).Scenarios[0];
-        string[] claims = [.. ResultText.Of(result).Claims.Select(claim => claim.Sentence)];
         foreach (string fact in (string[])["47 min", "1% of chunks", "0.5 requests", "Activation: height"])
-        {
-            Assert.That(claims, Has.One.Contains(fact));
-            Assert.That(result.Divergence!.Assumptions, Has.One.Contains(fact));
-        }
+            Assert.That(result.InDetails(), Has.One.Contains(fact));
     }
 }

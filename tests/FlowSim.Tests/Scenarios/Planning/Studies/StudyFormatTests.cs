@@ -128,26 +128,26 @@ public sealed class StudyFormatTests
         PlanText.Write(plan, Runs(string.Join(", ", Keys[2..]) + ", change: { bug: { chunks-affected: 0.3% } }"));
         string[] facts =
         [
-            "Clients send 0.5 requests per second", "changes the results of 1% of chunks",
+            "clients send 0.5 requests per second", "changes 1% of chunks",
             "on 0.3% of chunks (verifiers share it)", "The bug affects only the window's blocks.",
-            "restarts every 30 min and is restored from a backup every 1 h",
-            "is 1 min to 6 min old.", "5 new nodes join", "a chance of 50%",
+            "restarts every 30 min", "is restored every 1 h",
+            "is 1 min to 6 min old", "5 new nodes join", "50% of joiners",
             "Rollout: 3 waves from 2978 s to 3158 s, across an epoch switchover. ",
             "Activation: height or view 3973, planned for 3179 s.",
-            "swap the software after 20 s. A restart takes 10 s.",
+            "operators react after 20 s", "a restart takes 10 s",
         ];
         Assert.That(facts.Where(fact => plan.ToString().Split(fact).Length != 2), Is.Empty, plan.ToString());
         Assert.That(plan.ToString(), Does.Contain(", 1 cluster\n").And.Contain("3 strategies × 1 case\n"));
     }
 
-    [TestCase("24h", "A backup is 24 h old.")]
-    [TestCase("1m..24h", "A backup is 1 min to 24 h old.")]
-    [TestCase("6m", "A backup is 6 min old.")]
+    [TestCase("24h", "a backup is 24 h old")]
+    [TestCase("1m..24h", "a backup is 1 min to 24 h old")]
+    [TestCase("6m", "a backup is 6 min old")]
     public void A_backup_has_its_written_age(string age, string assumption)
     {
         IReadOnlyList<PlannedRun> runs = Runs($"restores: {{ backup-age: {age} }}", QuickRestores);
         Assert.That(Warnings(runs), Is.Empty);
-        Assert.That(runs[0].Scenario.StudyAssumptions, Has.One.Contains(assumption));
+        Assert.That(AssumedValues.Sentences(runs), Has.One.Contains(assumption));
     }
 
     [TestCase("chunks-affected: 0.1%", null)]

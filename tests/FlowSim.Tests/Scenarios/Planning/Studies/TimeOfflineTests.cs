@@ -105,10 +105,10 @@ public sealed class TimeOfflineTests
         IReadOnlyList<PlannedRun> runs =
             Runs($"strategies: hcu, change: {{ chunks-affected: 0.001% }}, {outage}", MinuteToDay, "seeds: 1..8");
         Assert.That(Warnings(runs), Is.Empty);
-        var premises = runs[0].Scenario.StudyAssumptionRows.ToLookup(assumption => assumption.Label);
-        Assert.That(premises["nodes"].Single().Text, Does.Match("1 min .* 24 h takes 1 execution node offline once"));
-        Assert.That(premises["hcu"].Select(assumption => assumption.Text),
-            Has.One.EndsWith($"returns with the {image} image."));
+        Assert.That(runs[0].Scenario.StudyAssumptions,
+            Has.One.Match("1 min .* 24 h takes 1 execution node offline once"));
+        Assert.That(AssumedValues.In(runs).Select(value => value.Clause),
+            Has.One.EndsWith($"returns with the {image} image"));
     }
 
     [Test]

@@ -19,10 +19,9 @@ public sealed class WaveSizeTests
     public void The_assumptions_give_the_sizes_and_the_time(string rollout, string rest)
     {
         IEnumerable<string> sentences = Runs($"strategies: rolling, rollout: {{ {rollout} }}", Sweep)[0].Scenario
-            .StudyAssumptionRows.Where(assumption => assumption.Label is "operators")
-            .Select(assumption => assumption.Text);
+            .StudyAssumptions;
 
-        Assert.That(string.Join(' ', sentences),
-            Does.Match($"has 1 or 4 of the execution nodes, and the waves together take {rest}"));
+        Assert.That(sentences,
+            Has.One.Match($"has 1 or 4 of the execution nodes, and the waves together take {rest}"));
     }
 }

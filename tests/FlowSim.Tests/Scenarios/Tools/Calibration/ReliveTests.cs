@@ -49,7 +49,7 @@ public sealed class ReliveTests
         Assert.That(found.Select(one => one.What), Is.EqualTo(hidden.Select(one => one.Item1)), written);
         foreach (((_, int from, int until), (_, int began, int ended)) in found.Zip(hidden))
             Assert.That(Math.Max(Math.Abs(from - began), Math.Abs(until - ended)), Is.LessThan(30), written);
-        Assert.That(output, Does.Match(@"\n    recorded +\d"));
+        Assert.That(output, Does.Match(@" recorded .*\n  Blocks per second \D+\d"));
 
         // The file runs as it is.
         Assert.That(Run(files, "run", files.PathOf("results/real-relived.yaml")).Output, Does.Contain(
@@ -107,8 +107,8 @@ public sealed class ReliveTests
         Assert.That(Answers.Wording.Flat(output), Does.Match(
             @"not match the recorded period in blocks per second: 0\.41\d recorded, \d\.\d{3} "
             + @"simulated.*\. So the effect of the other flags is unreliable"));
-        Assert.That(Regex.Matches(output, "(?m)^(Answer|Results|What happened|Assumptions|Next|Details)")
-            .Select(part => part.Value), Is.EqualTo(["Answer", "Results", "What happened", "Assumptions", "Next"]));
+        Assert.That(Regex.Matches(output, "(?m)^(Answer|Assumed|Next|Details)")
+            .Select(part => part.Value), Is.EqualTo(["Answer", "Assumed", "Next"]));
         Assert.That(File.ReadAllText(files.PathOf("results/slow-relived/relive.html")),
             Does.Contain("<p>The effect of the other flags is unreliable"));
     }

@@ -91,7 +91,8 @@ public sealed class AllRunsTests
     {
         using Tiny tiny = new(Sweep.Replace("-p50]", "-p50:run]"));
         const string Note = "Whole-run latencies under condition 'outage' cover 40 s, with a fault from 10 to 14 s";
-        Assert.That(tiny.AsTyped("run", "--workers", "1", "--figures").Output, Does.Contain("over 40 s (outage)"));
+        tiny.AsTyped("run", "--workers", "1", "--figures");
+        Assert.That(tiny.LastResult!.Screen().Rows[0].Label, Does.Match(@"over 40\ss$"));
         Assert.That(File.ReadAllText(Path.Combine(tiny.Derived, "summary.md")), Does.Contain(Note));
         Assert.That(Generated.ExportedFigure.Of(tiny, "sweep").Text, Does.Contain("over 40 s"));
         Assert.That(Generated.ExportedFigure.Of(tiny, "decides").Text, Does.Contain("over 40 s"));
@@ -113,10 +114,9 @@ public sealed class AllRunsTests
                 sweep: { hotstuff-min-timeout: [2s, 3s, 4s, 5s, 6s, 7s, 8s, 9s], processing.persist: [1ms, 2ms, 3ms] }
 
             """);
-        ResultBlock block = Divergence.Answered.Of(tiny).Table.Blocks[0];
-        Assert.That(block.Title, Does.Contain("by min timeout").And.Contain("persist"));
-        Assert.That(block.Rows.Select(row => row.Label).ToArray(),
-            Has.Length.EqualTo(8 * 3).And.Unique.And.All.Match(@"^\ds, \dms$"));
+        Table table = Divergence.Answered.Of(tiny).Table;
+        Assert.That(table.Axis + table.Columns[0].Group, Does.Contain("min timeout").And.Contain("persist"));
+        Assert.That(table.Places(), Has.Length.EqualTo(8 * 3).And.Unique.And.All.Match(@"^\dm?s .* \dm?s$"));
     }
 
     [Test]

@@ -42,9 +42,9 @@ public sealed class RateMetricTests
         using Tiny tiny = new(Study.Replace("1..3", "5..6")
             .Replace("execution: 3", "execution: 6")
             .Replace("over: 1m", "over: 2m") + Sweep);
-        KeyTable grid = Answered.Of(tiny).Table;
-        KeyColumn[] ages = [.. grid.Columns.Where(column => !column.IsLabel)];
-        int nodes = grid.Rows.TakeWhile(row => !row.Group.Contains("Diverged execution nodes")).Count();
+        Table table = Answered.Of(tiny).Table;
+        IEnumerable<Cell> nodes = table.RowOf("diverged-execution-share").Cells.Where((_, i) =>
+            table.Columns[i] is { Condition: "calm", Series: "hcu", Levels: [_, { Label: "1%" }] });
         CsvRow[] runs = CsvRow.Read(tiny.Derived, AllRunsCsv.File), printed = Rates(tiny);
         Assert.That(runs, Has.Length.EqualTo(Sizes.Of(2 * 2 * 2 * 2, full: 2 * 2 * 2 * 3 * 2)));
         var groups = runs.ToLookup(Key);
@@ -66,8 +66,7 @@ public sealed class RateMetricTests
             }
         }
 
-        // The first row of nodes is the base case of hcu, with the smallest share of chunks.
-        Assert.That(ages.Select(column => column.Cells[nodes].Text.TrimStart('≥', ' ').Split(' ')[0]),
+        Assert.That(nodes.Select(cell => cell.Text.TrimStart('≥')),
             Is.EqualTo(groups.Where(all => all.Key is ("calm", "hcu", _, 0.01)).Select(all =>
                 Notation.MeanCount.Text(all.Average(run => run.Number("execution-nodes-diverged"))).ToString())));
 
@@ -82,10 +81,10 @@ public sealed class RateMetricTests
         File.AppendAllText(tiny.Scenario,
             $"    decides: [{string.Join(", ", RateMetrics.AlwaysExported.Select(rate => rate.Metric.Name))}]\n");
         var named = Answered.Of(tiny, "--figures");
-        Assert.That(named.Table.Caption, Does.Contain("runs with a divergence by backup-age over"));
+        Assert.That(named.Table.Axis, Is.EqualTo("backup age"));
         Assert.That(named.Output, Does.Contain("\n0 runs simulated"));
         Assert.That(Rates(tiny).Select(Cells), Is.EquivalentTo(printed.Select(Cells)));
-        Assert.That(Generated.ExportedFigure.Of(tiny, "sweep").Text, Does.Contain("per rejoin (%)"));
+        Assert.That(Generated.ExportedFigure.Of(tiny, "sweep").Text, Does.Contain("Rejoins that diverged"));
 
         static (string, string, double, double) Key(CsvRow row) =>
             (row["condition"], row["strategy"], row.Number("backup-age"), row.Number("chunks-affected"));
@@ -121,7 +120,7 @@ public sealed class RateMetricTests
                 expect: [ { metric: diverged-run, max: 1 }, { metric: diverged-per-join, max: 0 } ]
 
             """);
-        string output = tiny.AsTyped("run", "--workers", "1").Output;
+        string output = tiny.Run().Output;
         foreach (CsvRow row in Rates(tiny).Where(row => row.Number("high") > 0
             && !row.Has("metric", RateMetrics.Outdated.Metric.Name)))
         {
@@ -176,8 +175,8 @@ public sealed class RateMetricTests
             Is.EqualTo(printed.Select(row => row.Number("rate"))).Within(1e-5));
 
         File.AppendAllText(tiny.Scenario, $"    decides: [{Split}, {Verifiers}, diverged-access-share]\n");
-        Assert.That(Answered.Of(tiny, "--figures").Table.Rows.Select(row => row.Group),
-            Has.Member("Divergence per restore (new image, old state)"));
+        Assert.That(Answered.Of(tiny, "--figures").Table.Rows.Select(row => row.Label),
+            Has.Some.Contain("(new image, old state)"));
         Assert.That(Named().Select(Cells), Is.EquivalentTo(unnamed.Select(Cells)));
         Assert.That(Generated.ExportedFigure.Of(tiny, "sweep").Text, Does.Contain("verification"));
         CsvRow[] runs = CsvRow.Read(tiny.Derived, AllRunsCsv.File);
@@ -234,13 +233,13 @@ public sealed class RateMetricTests
             .Replace("execution: 3", "execution: 6") + $"    decides: [{Rejoin}]\n";
         string small = study.Replace("execution: 6", "execution: 3");
         ComposedAnswer flat = Of(small.Replace("10%", "0.01%"), "[5s, 10s]");
-        Assert.That(flat.Conclusion, Does.Contain("rejoins at every level from backup age 5s to 10s"));
+        Assert.That(flat.Conclusion, Does.Match(@"by backup age: 0 of \d+ from 5s to 10s"));
         ComposedAnswer ruledOut = Of(small.Replace("[hcu]", "[protocol-version]"), "[5s, 10s]");
-        Assert.That(ruledOut.Conclusion, Does.Contain("in 0 of 3 runs at every level"));
+        Assert.That(ruledOut.Conclusion, Does.Contain("Nodes diverged in no run"));
+        Assert.That(ruledOut.Parts.Table!.RowOf(Rejoin).Cells.Select(cell => cell.IsByDesign), Has.Exactly(2).True);
         ComposedAnswer rising = Of(study, "[5s, 90s]");
         Assert.That(rising.Conclusion, Does.Contain("(change not significant)."));
-        Assert.That(rising.ListSentences(Section.Assumptions),
-            Has.Some.Match(@"about \d+ seeds should decide\.$"));
+        Assert.That(rising.InDetails(), Has.Some.Match(@"about \d+ seeds should decide\.$"));
 
         static ComposedAnswer Of(string text, string ages) =>
             ResultText.Of(Simulate.Yaml($"{text}    sweep: {{ backup-age: {ages} }}\n").Scenarios.Single());

@@ -238,7 +238,8 @@ public sealed class OperatorNamesTests
             """);
         string[] names = NamesIn(Output(files,
             "run", files.PathOf("s.yaml"), "--details", "--workers", "1", "--out", files.PathOf("results")), "run");
-        Assert.That(names.Select(name => name.TrimStart('-')),
+        IEnumerable<string> rowCodes = Enum.GetValues<OutcomeValue>().Select(value => Strings.NameOf(value));
+        Assert.That(names.Except(rowCodes).Select(name => name.TrimStart('-')),
             Is.SubsetOf(NodeFlags.Concat(Constants).Select(flag => flag.Name))
                 .And.Contain("cruise-ctl-max-view-duration"));
     }

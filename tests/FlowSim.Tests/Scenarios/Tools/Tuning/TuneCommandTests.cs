@@ -40,8 +40,7 @@ public sealed class TuneCommandTests
             Assert.That(File.ReadAllText(proposals), Does.Contain("name: tuned-1").And.Not.Contain("tune:"));
         }
 
-        Assert.That(tiny.PartsShown().Results!.Blocks[0].Rows.Select(row => row.Label),
-            Has.One.EqualTo($"{Recommended(tiny).Text("set")} (recommended)"));
+        Assert.That(tiny.PartsShown().Table!.FlatHeadings(), Has.One.EqualTo(Recommended(tiny).Text("set")));
 
         // Nothing is simulated again, and the course does not hang on who makes the runs.
         (_, string again, _) = tiny.Run("--workers", "2");

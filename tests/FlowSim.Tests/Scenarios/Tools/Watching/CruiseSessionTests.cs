@@ -14,29 +14,18 @@ public sealed class CruiseSessionTests
         .Replace("name: cruise", "name: tiny");
 
     [Test]
-    public void The_four_cards_have_the_results_values_and_show_a_late_candidate()
+    public void The_screen_and_the_flags_show_a_late_candidate()
     {
         using Tiny tiny = new();
         using LiveSession session = Open(Text);
         session.Set("target-view-time", "350ms");
         LiveScreen screen = Show(session, RecordsOf(tiny), tiny)[^1];
-        JsonArray cards = KeyNumbers(screen);
         Assert.That(screen.Result.KeyMetrics, Is.EqualTo(CruiseMetrics.All));
-        Assert.That(cards.Select(card => (string?)card!["label"]), Is.EqualTo((string[])
-            ["Schedule: candidate", "Median finality: candidate", "p99 finality: candidate", "Recovery: candidate"]));
         Assert.That(Value("schedule-drift", "calm"), Is.Zero);
-        Assert.That((string?)cards[0]!["value"],
-            Is.EqualTo(KeyMetricText.DescribeSchedule(screen.Result, "candidate", "tenth-offline").Text)
-                .And.Contain("late"));
         Assert.That(Value("schedule-drift", "tenth-offline"), Is.Positive);
-        Assert.That((string?)cards[0]!["note"], Does.StartWith("under tenth-offline"));
-        Assert.That(cards.Skip(1).Select(card => Number((string)card!["value"]!)), Is.EqualTo((double[])
-        [
-            Value("wait-to-finality-p50", "calm"), Value("wait-to-finality-p99", "calm"),
-            Value("recovery-length", "outage"),
-        ]).Within(0.5).Percent);
-        Assert.That(Number(((string)cards[3]!["note"]!).Split("overshoot ")[1]),
-            Is.EqualTo(Value("overshoot", "outage")).Within(0.051));
+        Table table = ResultText.Of(screen.Result).Parts.Table!;
+        Column late = table.Columns.Single(column => column is { Set: "candidate", Condition: "tenth-offline" });
+        Assert.That(ColumnHarm.List(table, late).Select(harm => harm.Code), Has.Member("off-schedule"));
 
         LiveState shown = session.State with { Screen = screen, ScreenGeneration = session.State.Generation };
         Assert.That((string?)JsonNode.Parse(LiveJson.Serialize(shown, 0))!["panel"]!["flags"],
@@ -44,9 +33,6 @@ public sealed class CruiseSessionTests
 
         double Value(string metric, string condition) =>
             screen.Result.Find(metric, "candidate", condition)!.Estimate!.Value;
-
-        static double Number(string text) =>
-            double.Parse(text.Split(' ').First(word => char.IsAsciiDigit(word[0])), CultureInfo.InvariantCulture);
     }
 
     [Test]
@@ -54,7 +40,7 @@ public sealed class CruiseSessionTests
     {
         using Tiny tiny = new(Text.Replace("decides: [wait-to-finality-p50]", "decides: [recovery-time]"));
         tiny.Run();
-        JsonElement[] conditions = tiny.Html().GetProperty("overview").All("charts")[0].All("conditions");
+        JsonElement[] conditions = tiny.Html().All("pages")[0].All("charts")[0].All("conditions");
         Assert.That(conditions.Select(condition => condition.Text("name")),
             Is.EqualTo((string[])["outage", "base case", "tenth-offline"]));
         foreach (JsonElement set in conditions[0].All("lines"))
@@ -71,23 +57,14 @@ public sealed class CruiseSessionTests
 
         JsonElement viewTimes = conditions[1].All("below")[0].All("lines").First(line => line.Text("name") is not "");
         Assert.That(Heights(viewTimes).Average(), Is.EqualTo(0.8).Within(0.02));
-        JsonElement single = tiny.Html().All("pictures").Single(json => json.Text("kind") is "controller");
-        Assert.That(single.Text("scenario"), Is.EqualTo("tiny@outage"));
-        JsonElement seed = single.All("seeds")[0];
-        int late = Array.FindLastIndex(Known([.. seed.All("sets")[0].All("values")[1].EnumerateArray()]),
-            milliseconds => Math.Abs(milliseconds) > 2_000);
-        Assert.That(late, Is.InRange(ControllerRuns.InitialViewCount, seed.GetProperty("until").GetInt32()));
 
         static double[] Heights(JsonElement line) => [.. line.All("points").Select(point => point[1].GetDouble())];
-
-        static double[] Known(JsonElement[] values) =>
-            [.. values.Where(value => value.ValueKind is JsonValueKind.Number).Select(value => value.GetDouble())];
     }
 
     /// <summary>Without faults, the view time moves both latencies, and none exceeds 10 s.</summary>
     [TestCase("finality-p99")]
     [TestCase("finality-p50")]
-    public void In_other_comparisons_the_metric_of_the_conclusion_leads(string metric)
+    public void The_picture_skips_a_primary_metric_that_is_zero(string metric)
     {
         using Tiny tiny = new();
         using LiveSession session = Open($$"""
@@ -106,7 +83,7 @@ public sealed class CruiseSessionTests
         LiveScreen screen = Show(session, RecordsOf(tiny), tiny)[^1];
         Assert.That(screen.Result.PrimaryMetrics[0], Is.EqualTo("wait-over-10s"));
         Assert.That(screen.Result.Decision!.Winners, Is.EqualTo((string[])["candidate"]));
-        Assert.That((string?)KeyNumbers(screen)[0]!["label"],
-            Is.EqualTo($"{MetricCatalogue.Named(metric).DisplayName}: candidate").IgnoreCase);
+        Assert.That((string?)Unpack(screen)["main"]!["title"],
+            Does.StartWith(MetricCatalogue.Named(metric).DisplayName).IgnoreCase);
     }
 }

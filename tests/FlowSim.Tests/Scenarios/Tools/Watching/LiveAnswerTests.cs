@@ -27,7 +27,7 @@ public sealed class LiveAnswerTests
         using LiveSession session = Open(With("sets: [ { name: a=_b_ } ]").Replace("1..3", "[1]"));
         session.Set("KI", "0.2");
         session.Confirm();
-        Assert.That(CopiedAnswer(Show(session, RecordsOf(tiny), tiny)[^1]), Does.Contain("- candidate: KI 0.2")
+        Assert.That(CopiedAnswer(Show(session, RecordsOf(tiny), tiny)[^1]), Does.Contain("candidate: KI 0.2")
             .And.Contain("fresh seeds (1001..1001)").And.Contain(@"| a=\_b\_").And.Not.Contain("_b_"));
     }
 

@@ -1,4 +1,5 @@
 using System.Text.Json.Nodes;
+using System.Text.RegularExpressions;
 using FlowSim.Tests.Architecture;
 using static FlowSim.Tests.Scenarios.LiveSessionTests;
 
@@ -86,22 +87,20 @@ public sealed class LiveComparisonTests
     }
 
     [Test, Long]
-    public void A_study_s_cards_and_headline_compare_each_strategy_with_itself()
+    public void A_study_s_edit_compares_each_strategy_with_itself()
     {
         using Tiny tiny = new();
         using LiveSession session = Open(Case("study-card").Replace("1..6", "1..2"));
         session.Set("chunks-affected", "0.1%");
         LiveScreen screen = Show(session, RecordsOf(tiny), tiny)[^1];
-        JsonNode subject = Unpack(screen)["ofSubject"]!;
-        Assert.That((bool?)subject["leads"], Is.True);
         foreach (string strategy in (string[])["hcu", "rolling"])
         {
             (string edited, string unedited) = ($"candidate+{strategy}", $"base+{strategy}");
-            JsonNode card = KeyNumbers(screen).Single(key => $"{key!["label"]}".Split(':')[0] == edited)!;
-            Assert.That((string?)card["note"], Does.StartWith($"vs {unedited} "));
-            Assert.That(LiveControl.NumberOf($"{card["change"]}".TrimStart('+')) ?? 0,
-                Is.EqualTo(Diverged(edited) - Diverged(unedited)).Within(0.01));
-            Assert.That((string?)subject["headline"], Does.Match($@"vs unedited:.* {strategy}\b[^;]* {card["value"]}"));
+            string line = EditLines(screen)
+                .Single(text => text.StartsWith($"{edited} vs {unedited}: ", StringComparison.Ordinal));
+            string values = Regex.Replace(line, @" over [\d.]+\smin", "");
+            Assert.That(Regex.Matches(values, @"\d[\d.]*").Select(number => LiveControl.NumberOf(number.Value)),
+                Is.EqualTo([Diverged(edited), Diverged(unedited)]).Within(0.051), line);
         }
 
         // The network has four execution nodes.
@@ -121,8 +120,7 @@ public sealed class LiveComparisonTests
             session.Set("KP", gain);
             session.Pin();
             LiveScreen screen = Show(session, records, tiny)[^1];
-            Assert.That(KeyNumbers(screen).Select(card => (string?)card!["note"]),
-                Has.Exactly(3).Items.And.All.StartWith("vs b "));
+            Assert.That(EditLines(screen), Has.One.Items.And.One.Contain(" vs b: "));
             Assert.That(screen.Result.Sets[0], Is.EqualTo("a"));
         }
     }

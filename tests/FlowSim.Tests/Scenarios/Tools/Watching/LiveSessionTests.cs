@@ -298,18 +298,16 @@ public sealed class LiveSessionTests
     }
 
     [Test]
-    public void The_key_numbers_follow_the_controls_even_if_another_set_leads()
+    public void Only_an_edited_set_gets_a_line_above_the_answer()
     {
         using Tiny tiny = new();
         using LiveSession session = Open(With("sets: [ { name: a }, { name: b } ]|decides: [finality-p50]"));
         session.Set("target-view-time", "900ms");
         session.Pin();
-        foreach (string set in (string[])["b", session.State.Edits.Pins[0].Name])
-        {
-            session.StartAt(set);
-            Assert.That((string?)KeyNumbers(Show(session, RecordsOf(tiny), tiny)[^1])[0]!["label"],
-                Does.Contain($": {set}"));
-        }
+        string pin = session.State.Edits.Pins[0].Name;
+        Assert.That(EditLines(Show(session, RecordsOf(tiny), tiny)[^1]), Has.One.StartsWith($"{pin} vs a: "));
+        session.StartAt("b");
+        Assert.That(EditLines(Show(session, RecordsOf(tiny), tiny)[^1]), Is.Empty);
     }
 
     [Test, Long]
@@ -334,7 +332,8 @@ public sealed class LiveSessionTests
         }
     }
 
-    internal static JsonArray KeyNumbers(LiveScreen screen) => Unpack(screen)["overview"]!["numbers"]!.AsArray();
+    internal static string[] EditLines(LiveScreen screen) =>
+        [.. Unpack(screen)["parts"]!["edit"]!.AsArray().Select(line => (string)line!)];
 
     internal static JsonNode Unpack(LiveScreen screen)
     {

@@ -78,10 +78,8 @@ public sealed class LiveUpgradeStudyTests
         session.Set("max-version", "true");
         session.Pin();
         LiveScreen screen = Show(session, RecordsOf(tiny), tiny)[^1];
-        Assert.That(KeyNumbers(screen).Where(key => (string?)key!["change"] is not "").Select(key =>
-            (((string)key!["label"]!).Split(' ', ':')[0], ((string)key["note"]!).Split("vs ")[1].Split(' ')[0])),
-            Is.EquivalentTo(((string, string)[])
-            [("max-version+hcu", "base+hcu"), ("max-version+protocol-version", "base+protocol-version")]));
+        Assert.That(EditLines(screen).Select(line => line.Split(':')[0]),
+            Is.EquivalentTo(["max-version+hcu vs base+hcu", "max-version+protocol-version vs base+protocol-version"]));
         FileResult expected = Simulate.Yaml(Valid(session).Text);
         Assert.That(ResultJson.Of(expected with { Scenarios = [screen.Result] }), Is.EqualTo(ResultJson.Of(expected)));
     }

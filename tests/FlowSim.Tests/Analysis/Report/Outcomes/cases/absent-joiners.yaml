@@ -1,5 +1,6 @@
 # opens: Nodes had no beacon key[^.]* with never-show-up
-# says: never-show-up: .* (1[89]|20)% of views were lost
+# tells: never-show-up missing-beacon-keys 3/3 missing the DKG
+# says: (1[89]|20)% of views were lost with never-show-up
 # says: With every set, [^.]*the next epoch started
 format: 2
 scenarios:

@@ -1,5 +1,7 @@
-# opens: Time to seal reached [12](\.\d)? min \(median: (9\.\d|10) s\)
-# says: Nothing stalled
+# opens: Time to seal reached [12](\.\d)? min, because access nodes
+# says: Median time to seal was (9\.\d|10) s
+# shows: No run had a stall
+# never: stalled|no problem
 format: 2
 scenarios:
 - name: access-waves

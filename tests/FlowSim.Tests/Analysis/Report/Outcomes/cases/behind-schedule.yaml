@@ -1,5 +1,6 @@
 # opens: The block rate surged at behind schedule 30s and above
-# says: 10s: the return to schedule took .* 90s: the block rate surged [^;]*; the epoch's schedule had not recovered by the end
+# says: 90s: the block rate surged [^;]*; the epoch's schedule had not recovered by the end
+# says: The return to schedule took \d+ s at 10s
 # never: at least
 format: 2
 scenarios:

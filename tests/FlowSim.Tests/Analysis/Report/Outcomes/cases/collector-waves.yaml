@@ -1,5 +1,7 @@
-# opens: Collection stalled
-# says: one-at-a-time: (?:(?!lost|refused).)* quarter
+# opens: Collection stalled longest with quarter and all-at-once
+# shows: refused-transactions: 0; [1-9]
+# shows: lost-transactions:outcome: 0; [1-9]
+# never: one-at-a-time: [^:]*(lost|refused)
 # says: quarter: .* were refused or lost.* all-at-once: .* were refused or lost
 format: 2
 scenarios:

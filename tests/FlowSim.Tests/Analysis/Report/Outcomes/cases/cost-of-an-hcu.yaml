@@ -1,6 +1,6 @@
 # opens: Sealing paused for 7(\.\d)? min
 # says: The upgrade activated
-# says: no node diverged
+# says: No node diverged
 format: 2
 scenarios:
 - name: cost-of-an-hcu

@@ -1,6 +1,9 @@
 # opens: Nodes crashed repeatedly on a bug
-# says: Sealing stalled for 4\.\d min \(1\d s without bugs\), because a bug crashed nodes.*Every stall ended
-# never: from \d|stayed near
+# says: Sealing stalled for 4\.\d min \(1\d s without bugs\), because a bug crashed nodes
+# shows: No run had a halt
+# shows: gap:sealing: 4\.\d min; 1\d s$
+# shows: gap:execution: 4\.\d min; 1\d s$
+# never: from \d|stayed near|did not resume
 format: 2
 scenarios:
 - name: crash-fix

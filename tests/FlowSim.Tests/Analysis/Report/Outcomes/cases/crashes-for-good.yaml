@@ -1,7 +1,10 @@
-# opens: Finalization halted in 3 of 3 runs at 4 offline nodes, because consensus lost
-# says: 0: .* 1: .* 1\d% of views were lost 2: .* 3: no halt; finalization stalled for [^;]* or more.* 4: 
-# says: 4: .* transactions stayed unsealed
-# never: [34]: .*time to seal
+# opens: The scenario fails, as finalization halted. Finalization halted in 3 of 3 runs at 4 offline nodes, because consensus lost
+# says: 3: finalization stalled for [^;]* or more in 3 of 3 runs
+# shows: halt: (0 of 3; ){4}3 of 3$
+# shows: overdue-transactions: (0; ){3}\d+; [1-9]\d*$
+# shows: details lost-views:outcome: 0%; 1\d%; 
+# shows: median-latency: (\d+ s; ){4}halted$
+# never: time to seal
 format: 2
 scenarios:
   - name: crashes-for-good

@@ -1,5 +1,5 @@
-# opens: Finalization stalled longest with window\. window: for 1[12] min, because consensus lost its quorum
-# never: \d min with limited
+# opens: Finalization stalled longest with window\. window: finalization stalled for 1[12] min, because consensus lost its quorum
+# never: stalled for \d+ min with limited|limited: [^.]*stalled for \d+ min
 format: 2
 scenarios:
 - name: database-migration

@@ -1,6 +1,6 @@
-# opens: Sealing halted[^.]* with switched-off, because the verifiers of a chunk were unavailable
-# says: halted with switched-off,
-# says: stay-on: no halt; sealing stalled for
+# opens: The scenario fails, as sealing halted. Sealing halted with switched-off, because the verifiers of a chunk were unavailable
+# says: stay-on: sealing stalled for
+# shows: halt: no; yes$
 format: 2
 scenarios:
 - name: departing-verifiers

@@ -1,4 +1,4 @@
-# opens: Median finality latency was longest with fast
+# opens: Median finality latency was [^,]* with fast, vs
 # says: on a slower network is no gain
 format: 2
 scenarios:

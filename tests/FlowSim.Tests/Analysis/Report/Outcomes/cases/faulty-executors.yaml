@@ -1,5 +1,6 @@
-# opens: Finalization halted at faulty count 2 and above
-# says: No incorrect result was sealed
+# opens: The scenario fails, as finalization halted. Finalization halted at faulty count 2 and above
+# shows: No run had an incorrect seal
+# never: incorrect result
 format: 2
 scenarios:
   - name: faulty-executors

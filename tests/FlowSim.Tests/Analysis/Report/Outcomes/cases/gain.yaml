@@ -1,4 +1,4 @@
-# opens: The return to schedule took longest with today.* low: the return to schedule took \d\d s
+# opens: The return to schedule took [^,]* with today, vs \d\d s with low
 format: 2
 scenarios:
   - name: gain

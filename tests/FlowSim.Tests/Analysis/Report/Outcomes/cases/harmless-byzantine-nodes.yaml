@@ -1,5 +1,6 @@
-# opens: Only the local timeouts differ
-# says: the chain did not fork
+# opens: Nodes timed out in \d+% of views with spam
+# shows: No run had a fork or a stall
+# never: fork|stalled|halted
 format: 2
 scenarios:
   - name: harmless-byzantine-nodes

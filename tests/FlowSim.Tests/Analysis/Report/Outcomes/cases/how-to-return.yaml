@@ -1,6 +1,7 @@
 # opens: Nodes diverged \(1 of 4 execution nodes\) with wipe
-# says: new-image and old-image: no node diverged; [^:]*caught up.* wipe: [^.]*diverged
-# says: the new image executed blocks that belong to the old rules
+# tells: wipe divergence 1/1 the new image executed blocks of the old rules
+# says: new-image[^:]*: [^:]*caught up.* old-image[^:]*: [^:]*caught up.* wipe: [^.]*diverged
+# shows: divergence: no; no; yes$
 format: 2
 scenarios:
 - name: how-to-return

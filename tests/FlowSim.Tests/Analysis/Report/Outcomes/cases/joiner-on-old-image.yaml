@@ -1,7 +1,7 @@
 # opens: Nodes diverged
-# says: old-image: in \d of 8 runs \(\S+ of 6 verification nodes
-# says: new-image: in \d of 8 runs \(\S+ of 7 execution nodes
-# says: old-image: .*stuck for good[^;]*\(1 execution node.* new-image: 
+# says: old-image: nodes diverged in \d of 8 runs \(\S+ of 6 verification nodes
+# says: new-image: nodes diverged in \d of 8 runs \(\S+ of 7 execution nodes
+# shows: stuck-nodes: [1-8] of 8; 0 of 8$
 format: 2
 scenarios:
 - name: joiner-on-old-image

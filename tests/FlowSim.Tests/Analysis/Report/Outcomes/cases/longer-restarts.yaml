@@ -1,5 +1,5 @@
 # opens: Sealing stalled longest at outage length 120s
-# says: 10s: for up to 2\d s 30s: for up to 4\d s 60s: for up to 7\d s 120s: 
+# says: 10s: [^:]* 2\d s [^:]*30s: [^:]* 4\d s [^:]*60s: [^:]* 7\d s [^:]*120s: 
 # says: Returning nodes caught up within 3\d s
 # never: between
 format: 2

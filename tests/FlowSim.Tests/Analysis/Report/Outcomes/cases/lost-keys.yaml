@@ -1,6 +1,6 @@
-# opens: Nodes got stuck for good \(consensus-001\) with required
+# opens: Nodes got stuck for good in 2 of 2 runs \(consensus-001\) with required
 # says: With every set, nodes had no beacon key
-# never: None of this|no problem|Returning nodes caught up
+# never: no problem|Returning nodes caught up within \d+ s(?! with not-required)
 format: 2
 scenarios:
   - name: lost-keys

@@ -1,5 +1,8 @@
-# opens: The epoch was on course to end 23% early at target view time 1250ms
-# says: 1250ms: median time to seal was 12 s; median finality .* 800ms: .* 500ms: .* 300ms: 
+# opens: The epoch was on course to end 23% early in 3 of 3 runs at target view time 1250ms
+# says: Median time to seal was 12 s at 1250ms, vs \S+ s at 300ms
+# shows: median-latency: 12 s; 9\.\d s; [67]\.\d s; [45]\.\d+ s$
+# shows: median-finality: 3\.\d+ s; 2\.\d+ s; 1\.\d+ s; 0\.\d+ s$
+# never: 800ms|500ms
 format: 2
 scenarios:
   - name: lower-view-times

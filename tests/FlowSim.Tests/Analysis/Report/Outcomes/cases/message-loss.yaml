@@ -1,5 +1,6 @@
 # opens: No outcome differs clearly
-# says: At every level of message loss, time to seal stayed within 1\d s \(median: 9\.\d to 10 s\)
+# shows: median-latency: ((9\.\d|10) s(; |$)){5}
+# shows: details longest-time-to-seal: (1\d s(; |$)){5}
 # never: publication delay
 format: 2
 scenarios:

@@ -1,5 +1,7 @@
 # opens: low-ki is best
-# says: With every set, finalization stalled for up to 61 s in 10 of 10 runs
+# tells: today stall:Finalization 10/10 lost its quorum
+# tells: low-ki stall:Finalization 10/10 lost its quorum
+# shows: gap:finalization: 6[01] s; 6[01] s$
 # never: [48] of 10|next choice
 format: 2
 scenarios:

@@ -1,7 +1,7 @@
-# opens: Nodes had no beacon key \(consensus-004\), after missing the DKG
+# opens: Nodes had no beacon key in 2 of 2 runs \(consensus-004\), after missing the DKG
 # says: consensus-004 was back at 210 s and caught up
-# says: \d+% of views were lost
 # says: next 2 epochs started
+# shows: lost-views:outcome: [1-9]\d?%; 0%$
 # never: fallback|halted|cannot start
 format: 2
 scenarios:

@@ -1,5 +1,6 @@
 # opens: Finalization stalled at 2 of 13 offline nodes \(15\.4%\) and above
-# says: 0%: p99 finality latency stayed within
+# shows: highest-p99-latency: 3\.\d s; 
+# shows: gap:finalization: ≤10 s; 
 # never: slower network
 format: 2
 scenarios:

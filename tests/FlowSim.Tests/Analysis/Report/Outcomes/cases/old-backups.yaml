@@ -1,5 +1,6 @@
 # opens: Nodes diverged[^:]* at backup age 2m
-# says: 10s: no node diverged; [^.]*caught up within
+# says: 10s: [^.]*caught up within
+# shows: diverged-run: 0 of 3; [1-3] of 3$
 # never: (2m:|every level)[^.]*caught up
 format: 2
 scenarios:

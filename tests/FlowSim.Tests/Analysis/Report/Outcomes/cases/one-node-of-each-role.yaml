@@ -1,6 +1,6 @@
-# opens: Time to seal was longest with access-down
-# says: access-down: time to seal reached 8\d s, because access nodes were unavailable execution-down: time to seal stayed within 1\d s consensus-down: 
-# says: consensus-down: .* [5-8]% of views were lost
+# opens: Time to seal reached 8\d s with access-down, because access nodes were unavailable, vs 1\d s with execution-down
+# says: [5-8]% of views were lost with consensus-down
+# shows: longest-time-to-seal: 8\d s; 1\d s; [12]\d s$
 # never: differ most|between
 format: 2
 scenarios:

@@ -1,5 +1,6 @@
-# opens: Sealing stalled for (up to )?2\d s
-# says: Time to seal reached 3\d s
+# opens: Sealing stalled for (up to )?2\d s in 2 of 2 runs
+# says: No node diverged
+# shows: longest-time-to-seal: 3\d s$
 format: 2
 scenarios:
 - name: one-plan

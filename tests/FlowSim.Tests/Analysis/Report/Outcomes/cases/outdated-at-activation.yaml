@@ -1,5 +1,8 @@
-# opens: Finalization halted in 3 of 3 runs at [^,]* 4, because consensus lost its quorum
-# says: 1: no halt; nodes got stuck.* 15% of views were lost 2: 
+# opens: The scenario fails, as finalization halted. Finalization halted in 3 of 3 runs at [^,]* 4, because consensus lost its quorum
+# says: 2: nodes got stuck
+# shows: halt: (0 of 3; ){4}3 of 3$
+# shows: stuck-nodes: 0 of 3; 3 of 3; 3 of 3; 
+# shows: details lost-views:outcome: 0%; 15%; 
 # never: between
 format: 2
 scenarios:

@@ -1,5 +1,5 @@
-# opens: [^:]* missed-wave share
-# says: Sealing stalled longest .* 50%: for up to \d+ s
+# opens: Sealing stalled longest at missed-wave share 50%
+# says: 50%[^:]*: sealing stalled for up to \d+ s
 # says: late nodes were back
 # never: miss their wave|never=
 format: 2

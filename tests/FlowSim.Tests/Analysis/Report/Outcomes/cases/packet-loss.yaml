@@ -1,5 +1,6 @@
 # opens: The epoch [^:]* at packet loss 20%
-# says: 1% and 5%: median finality latency was 2\.\d\d to 2\.\d\d s
+# says: Median finality latency was 2\.\d\d s at 20%, vs 2\.\d\d s at
+# shows: median-latency: 2\.\d\d s; 2\.\d\d s; 
 # never: about \d
 format: 2
 scenarios:

@@ -1,5 +1,6 @@
 # opens: Finalization stalled
-# says: 90s: for up to 9\d s; the epoch's schedule had not recovered by the end
+# says: 90s: finalization stalled for up to 9\d s in 3 of 3 runs
+# shows: schedule-recovery: .*; ≥[^;]*$
 # never: return to schedule took at least
 format: 2
 scenarios:

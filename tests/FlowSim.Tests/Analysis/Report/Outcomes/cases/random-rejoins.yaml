@@ -1,5 +1,7 @@
-# opens: .*(diverged|halted)
-# says: hcu: [^:]*\d+ of \d+ rejoins, over [\d.]+ min\)
+# opens: Finalization halted in 1 of 3 runs with rolling
+# tells: hcu divergence 1/3 after a restore
+# tells: rolling divergence 3/3 images disagreed
+# shows: details diverged-per-rejoin: [1-9]\d* of \d+; 
 format: 2
 scenarios:
   - name: random-rejoins

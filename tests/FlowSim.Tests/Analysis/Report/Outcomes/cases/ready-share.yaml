@@ -1,6 +1,7 @@
 # opens: Finalization or sealing stalled longest at strategy share 67%
-# says: 67%: .*activated at (2(\.\d)? min|1\d\d s).* 90%: .*activated at [89](\.\d)? min
 # says: At every level, [^.]*were refused
+# says: activated at [89](\.\d)? min at 90%
+# shows: details activation: (2(\.\d)? min|1\d\d s); [89](\.\d)? min$
 format: 2
 scenarios:
 - name: ready-share

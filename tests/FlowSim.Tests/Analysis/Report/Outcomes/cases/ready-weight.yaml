@@ -1,5 +1,5 @@
 # opens: The upgrade did not complete[^.]* with big-missing
-# says: small-missing: [^:]*the upgrade activated
+# says: small-missing[^:]*: [^:]*the upgrade activated
 # says: With every set, [^.]*were refused
 format: 2
 scenarios:

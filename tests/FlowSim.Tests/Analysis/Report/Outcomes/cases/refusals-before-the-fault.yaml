@@ -1,5 +1,5 @@
 # opens: No clear harm came from faults
-# says: Either way, up to \d+ of \d+ transactions per run were refused
+# says: Either way, (up to )?\d+ of \d+ transactions (per run )?were refused
 # never: from never
 format: 2
 scenarios:

@@ -1,6 +1,6 @@
-# opens: Sealing halted in 2 of 2 runs[^,]*, because verifiers refused a chunk
+# opens: The scenario fails, as sealing halted. Sealing halted in 2 of 2 runs[^,]*, because verifiers refused a chunk
 # says: Nodes diverged in 2 of 2 runs \([^)]*execution nodes
-# says: old and new images gave different results
+# says: old and new images disagreed
 format: 2
 scenarios:
 - name: restart-by-clock

@@ -1,6 +1,7 @@
-# opens: Sealing stalled for (up to )?2\d s with together
-# says: stalled for up to \d\d s with together,
-# says: one-by-one: time to seal (reached|stayed within) 1\d s
+# opens: Sealing stalled for up to 2\d s in 2 of 2 runs with together,
+# shows: gap:sealing: 2\d s; ≤10 s$
+# shows: longest-time-to-seal: \d\d s; 1\d s$
+# never: one-by-one[^.]*stalled
 format: 2
 scenarios:
 - name: restart-executors

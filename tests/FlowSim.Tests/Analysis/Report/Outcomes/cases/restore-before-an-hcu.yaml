@@ -1,6 +1,7 @@
 # opens: Nodes diverged[^:]* newest-image
 # says: newest-image: [^:]*execution-004 was restored [^;]*diverged
-# says: image-of-that-time: no node diverged; [^:]*execution-004 was restored [^;]*caught up
+# says: image-of-that-time[^:]*: [^:]*execution-004 was restored [^;]*caught up
+# shows: divergence: 2 of 2; 0 of 2$
 # never: halted|No outcome differs
 format: 2
 scenarios:

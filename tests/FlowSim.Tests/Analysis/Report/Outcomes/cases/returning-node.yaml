@@ -1,7 +1,9 @@
-# opens: Nodes ran the wrong rules
+# opens: No clear harm came from restarts
 # says: calculated risk[^.]* 1\d%
 # says: [Ss]ealing paused for (up to )?\d\d s, as planned
-# says: no node diverged
+# says: No node diverged
+# shows: wrong-rules: yes; no$
+# never: wrong rules
 format: 2
 scenarios:
 - name: returning-node

@@ -1,5 +1,7 @@
-# opens: Execution was overloaded \(capacity 7\d transactions/s\) at workload rate 80 and above
-# says: 5 and 40: median time to seal was 9\.\d to 9\.\d s 80: .* at least 1[56] s 200: .* transactions stayed unsealed
+# opens: Execution was overloaded \(capacity 7\d transactions/s\) in 3 of 3 runs at workload rate 80 and above
+# says: 200: .* transactions stayed unsealed
+# says: Median time to seal was at least \d+ s at 200, vs 9\.\d s at
+# shows: median-latency: 9\.\d s; 9\.\d s; ≥1[56] s; 
 # never: between|no transaction was lost
 format: 2
 scenarios:

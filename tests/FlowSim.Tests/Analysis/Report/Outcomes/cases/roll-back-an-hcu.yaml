@@ -1,5 +1,6 @@
 # opens: Sealing halted in 2 of 2 runs, because too few execution nodes
-# says: No node diverged
+# shows: details diverged-run: ≥0 of 2$
+# never: odes diverged
 format: 2
 scenarios:
 - name: roll-back-an-hcu

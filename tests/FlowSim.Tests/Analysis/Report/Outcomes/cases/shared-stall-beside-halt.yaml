@@ -1,6 +1,9 @@
 # opens: Finalization halted
-# says: rolling: .*stayed unsealed.*hcu:
-# says: hcu: no halt and no node diverged.*finalization stalled.*protocol-version
+# tells: rolling divergence 3/3
+# says: hcu: sealing paused.*protocol-version[^:]*: finalization stalled
+# shows: halt: [1-3] of 3; 0 of 3; 0 of 3$
+# shows: diverged-run: 3 of 3; 0 of 3; 0 of 3$
+# shows: details overdue-transactions: [1-9]\d*; 0; 0$
 # never: the rollout took
 format: 2
 scenarios:

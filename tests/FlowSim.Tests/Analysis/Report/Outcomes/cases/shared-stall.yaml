@@ -1,6 +1,6 @@
 # opens: Nodes diverged[^:]* with rolling
-# says: hcu: no node diverged.* protocol-version .not in flow-go.: no node diverged
-# never: collection stalled
+# shows: diverged-run: [1-3] of 3; 0 of 3; 0 of 3$
+# never: collection stalled|(hcu|protocol-version)[^:]*: nodes diverged
 format: 2
 scenarios:
   - name: shared-stall

@@ -1,4 +1,4 @@
-# opens: Sealing paused longest with slow\. slow: for 6\.\d min.* fast: for 4\d s
+# opens: Sealing paused longest with slow\. slow: sealing paused for 6\.\d min.* fast: sealing paused for 4\d s
 format: 2
 scenarios:
 - name: slow-or-fast-swap

@@ -1,5 +1,5 @@
 # opens: Nodes fell behind and did not catch up \(consensus-[^.]* with single
-# says: today: node \S+ was back .* caught up
+# says: Returning nodes caught up within \d+ s with today
 format: 2
 scenarios:
 - name: slow-sync

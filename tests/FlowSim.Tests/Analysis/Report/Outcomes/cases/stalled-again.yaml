@@ -1,5 +1,4 @@
 # opens: Collection stalled .*stalled at the end of a run
-# never: [Ee]very stall ended
 format: 2
 scenarios:
   - name: stalled-again

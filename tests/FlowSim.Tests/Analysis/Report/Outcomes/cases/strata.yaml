@@ -1,6 +1,6 @@
 # opens: Under hcu \(not in flow-go\), the total halt risk
-# says: of 2 runs predicted to lose
-# never: (?<!runs?|upgrades) predicted to lose
+# says: of 2 runs with a predicted loss of
+# never: (diverged|halted) predicted
 format: 2
 scenarios:
   - name: strata

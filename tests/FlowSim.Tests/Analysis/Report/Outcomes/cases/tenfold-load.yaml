@@ -1,6 +1,6 @@
 # opens: Execution was overloaded
 # says: Time to seal reached [34]\d s
-# says: The backlog outlasted the burst by 4\d s
+# shows: burst-recovery: 4\d s; -$
 format: 2
 scenarios:
   - name: tenfold-load

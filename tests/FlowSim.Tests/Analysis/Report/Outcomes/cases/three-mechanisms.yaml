@@ -1,5 +1,5 @@
 # opens: The chain was interrupted longest with spork
-# says: hcu .not in flow-go.: sealing paused .* version-switch .not in flow-go.: .* spork: finalization paused for up to 8\d s, as planned; .* lost
+# says: hcu .not in flow-go.: sealing paused .* version-switch .not in flow-go.: .* spork: finalization paused for up to 8\d s in 3 of 3 runs, as planned; .* lost
 # never: never
 format: 2
 scenarios:

@@ -1,4 +1,4 @@
-# opens: Only the local timeouts differ clearly\. today: nodes timed out in \d% of views low: nodes timed out in [56]\d%
+# opens: Nodes timed out in [56]\d% of views with low, vs \d% with today
 format: 2
 scenarios:
   - name: timeout

@@ -1,5 +1,6 @@
-# opens: The epoch was on course to end \d+% late at min timeout 4s
-# says: 700ms: .*median finality latency.*4s: .*median finality latency was [67]\.
+# opens: The epoch was on course to end \d+% late in 2 of 2 runs at min timeout 4s
+# says: 700ms: finalization stalled for 1\d s.* 4s: finalization stalled for up to 2\d s
+# shows: median-latency: 3\.\d+ s; .*; [67]\.\d+ s$
 format: 2
 scenarios:
   - name: timeouts-with-offline-nodes

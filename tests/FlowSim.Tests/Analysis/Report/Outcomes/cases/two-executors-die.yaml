@@ -1,6 +1,7 @@
 # opens: No clear harm came from faults
-# says: median time to seal was (9\.\d|10) s
-# says: Nothing stalled
+# shows: No run had a stall
+# shows: median-latency: (9\.\d|10) s; 
+# never: stalled
 format: 2
 scenarios:
 - name: two-executors-die

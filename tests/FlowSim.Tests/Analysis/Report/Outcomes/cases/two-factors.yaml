@@ -1,7 +1,6 @@
 # opens: Finalization stalled at 3 offline nodes, because consensus lost its quorum
-# says: 30s: finalization stalled for 31 s; .* 50s: finalization stalled for 51 s
-# never: No level had
-# never: return to schedule took
+# says: 30s: finalization stalled for 31 s.* 50s: finalization stalled for 51 s
+# never: No level had|return to schedule took
 format: 2
 scenarios:
   - name: two-factors

@@ -1,5 +1,9 @@
-# opens: Sealing halted in 3 of 3 runs with uncoordinated
-# says: uncoordinated: nodes diverged in 3 of 3 runs.* (not sealed|stayed unsealed).* hcu .not in flow-go.: no halt and no node diverged; sealing paused
+# opens: The scenario fails, as sealing halted. Sealing halted in 3 of 3 runs with uncoordinated
+# tells: uncoordinated divergence 3/3 images disagreed
+# tells: hcu pause:Sealing 3/3
+# shows: halt: 3 of 3; 0 of 3$
+# shows: divergence: 3 of 3; 0 of 3$
+# shows: overdue-transactions: [1-9]\d*; 0$
 format: 2
 scenarios:
   - name: uncoordinated-change

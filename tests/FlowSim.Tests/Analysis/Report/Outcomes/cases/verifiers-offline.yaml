@@ -1,6 +1,8 @@
-# opens: Sealing stalled for up to 10\d s, because the verifiers
+# opens: Sealing stalled for up to 10\d s in 3 of 3 runs, because the verifiers
 # says: Time to seal reached 11\d s
-# says: Every stall ended, finalization continued, and no transaction was lost
+# shows: No run had a halt or a lost transaction
+# shows: gap:sealing: 10\d s; ≤10 s$
+# never: did not resume|lost|[Ff]inalization stalled
 format: 2
 scenarios:
   - name: verifiers-offline

@@ -1,5 +1,5 @@
 # opens: Epoch fallback mode began[^.]* with phase=dkg
-# says: phase=staking: the next epoch started
+# says: phase=staking[^:]*: the next epoch started
 format: 2
 scenarios:
 - name: which-phase

@@ -1,0 +1,28 @@
+# opens: Nodes diverged with two-late and six-late
+# tells: two-late stall:Sealing 8/8 late verifiers
+# tells: six-late stall:Sealing 8/8 late verifiers
+# tells: six-late divergence 8/8
+# tells: on-time pause:Sealing 8/8
+format: 2
+scenarios:
+- name: late-verifiers
+  question: What if verification operators are late in an HCU?
+  profile: mainnet-2026
+  nodes: {consensus: 4, collection: 4, execution: 5, verification: 19, access: 2}
+  pipeline:
+    workload: {rate: 1.6}
+  seeds: 1..8
+  upgrade-study:
+    strategies: [hcu]
+    change: {chunks-affected: 1%}
+    rollout: {roles: execution-and-verification}
+    verifiers: by-operator
+    drain: {window: 30s, absent-for: 8m}
+  sets:
+  - {name: on-time}
+  - name: two-late
+    upgrade-study:
+      drain: {absent-verifiers: 2}
+  - name: six-late
+    upgrade-study:
+      drain: {absent-verifiers: 6}
