@@ -196,7 +196,8 @@ internal sealed class TimelineRecorder
         Notice.ChunkCrashed crash => (Kind.ChunkCrashed, 0, crash.Height),
         Notice.Diverged found => (Kind.Diverged, 0, found.Sealed.Height),
         Notice.ExecutionFork fork => (Kind.ExecutionFork, 0, fork.Seal.Height),
-        Notice.RefusedToStart => (Kind.RefusedToStart, 0, default),
+        // The value is 0 for a schema that is too new, and otherwise the broken image's number from 1.
+        Notice.RefusedToStart start => (Kind.RefusedToStart, start.IsBroken ? start.Image + 1 : 0, default),
         Notice.IncidentNoticed => (Kind.IncidentNoticed, 0, default),
         Notice.Diagnosed found => (Kind.Diagnosed, (long)found.Cause, default),
         Notice.Mended repaired => (Kind.Mended, (long)repaired.What, default),

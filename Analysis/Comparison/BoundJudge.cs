@@ -273,8 +273,9 @@ internal sealed record BoundJudge(bool IsExpectation)
         if (metric == LossMetrics.Lost && run.Lacks(NotStored.TransactionFates)) return UnknownCause.NotStored;
         if (!RunPeriods.IsMetricByPeriod(metric.Name)) return WhatHides(metric, run) ?? UnknownCause.NotMeasured;
         if (run.Lacks(NotStored.Periods)) return UnknownCause.NotStored;
-        return WhatHides(metric, run)
-            ?? (run.Periods?.Settling is Settling.TooShort ? UnknownCause.Censored : UnknownCause.NotMeasured);
+        bool endsTooSoon =
+            run.Periods?.Settling is Settling.TooShort && !RequestedPeriods.IgnoresDisturbances(metric.Name);
+        return WhatHides(metric, run) ?? (endsTooSoon ? UnknownCause.Censored : UnknownCause.NotMeasured);
     }
 
     /// <summary>What hides a value, other than the end of its run; null for nothing.</summary>

@@ -12,6 +12,7 @@ internal static class BoundPeriods
     /// <param name="references">The runs that <c>than</c> names; none without it.</param>
     public static Period[] Choose(Limit limit, Measurement[] runs, Measurement[] references)
     {
+        if (limit.JudgesBothExtremes()) return [Period.Highest, Period.Lowest];
         bool growsWithDisturbedTime = UnequalDisturbances.FindReplacement(limit.Metric) is not null;
         if (growsWithDisturbedTime)
         {
@@ -29,6 +30,20 @@ internal static class BoundPeriods
         return Array.Exists(allRuns, run => run.IsDisturbed) ? PeriodMetrics.PeriodsForBounds : [];
     }
 
+    /// <summary>A limit on a rate's worst two minutes, for the side that it bounds: a surge is the worst for a cap, and
+    /// a dip for a floor. Any other limit is unchanged.</summary>
+    public static Limit WithWorstSide(this Limit limit) => !limit.JudgesBothExtremes() ? limit : limit switch
+    {
+        { Min: null } => limit.In(Period.Highest),
+        { Max: null } => limit.In(Period.Lowest),
+        _ => limit,
+    };
+
+    /// <summary>The metrics that a run must measure for a limit to be judged.</summary>
+    public static MetricDefinition[] ListNeededMetrics(this Limit limit) => limit.JudgesBothExtremes()
+        ? [limit.Metric, limit.In(Period.Highest).Metric, limit.In(Period.Lowest).Metric]
+        : [limit.Metric];
+
     public static Limit In(this Limit limit, Period period) =>
         limit with { Metric = PeriodMetrics.In(PeriodMetrics.WithoutPeriod(limit.Metric.Name), period) };
 
@@ -41,6 +56,7 @@ internal static class BoundPeriods
     public static Measurement AddStandIns(this Limit limit, Measurement run)
     {
         string wholeRunMetric = PeriodMetrics.WithoutPeriod(limit.Metric.Name);
+        if (!PeriodMetrics.HasPeriods(wholeRunMetric)) return run;
         if (run.Periods is not { IsDisturbed: true } periods || run.Find(wholeRunMetric) is not { } wholeRunValue)
             return run;
         string worstName = limit.In(Period.Worst).Metric.Name, afterName = limit.In(Period.After).Metric.Name;
@@ -56,4 +72,8 @@ internal static class BoundPeriods
     /// more severe, and then the larger excess. An unmeasured value could be anything.</summary>
     public static (BoundVerdict, double) Severity(this Limit limit, BoundVerdict verdict, double? value) =>
         (verdict, value is { } known ? limit.Excess(known) : double.PositiveInfinity);
+
+    private static bool JudgesBothExtremes(this Limit limit) =>
+        RequestedPeriods.Contains(limit.Metric.Name) && MetricPeriod.Of(limit.Metric.Name)?.Named is Period.Worst
+        && RequestedPeriods.HasTwoExtremes(RequestedPeriods.WholeRunOf(limit.Metric.Name)!);
 }

@@ -89,15 +89,19 @@ internal static class CompressionBias
         MetricDefinition[] pause = settings.ShortensWaits ? [WindowMetrics.ExecutionPause] : [];
         if (settings.KeepsValues) return new BiasedMetrics(NamesOf(pause), NamesOf([]));
 
-        // Before and after an upgrade, operators do nothing that compression could shorten.
-        IEnumerable<MetricDefinition> quantilesByPeriod = PeriodMetrics.Quantiles
-            .Where(quantile => settings.RestartsAtRandom || quantile.Period is not (Period.Before or Period.After))
-            .Select(quantile => quantile.Metric);
-        IEnumerable<MetricDefinition> sharesByPeriod = PeriodMetrics.Shares.SelectMany(
-            _ => PeriodMetrics.PeriodsForBounds, (share, period) => PeriodMetrics.In(share.Name, period));
+        // Before and after an upgrade, operators do nothing that compression could shorten. But counts and shares
+        // depend on the simulated time in every period.
+        IEnumerable<MetricDefinition> byPeriod =
+            from metric in RequestedPeriods.Metrics
+            where metric != HealthObserver.Symptoms
+            let isCount = Totals.Contains(metric) || PeriodMetrics.Shares.Contains(metric)
+                || metric.Unit is "transactions" or "epochs"
+            from period in RequestedPeriods.ListNamed(metric)
+            where isCount || settings.RestartsAtRandom || period is not (Period.Before or Period.After)
+            select PeriodMetrics.In(metric.Name, period);
         MetricDefinition[] recovery = settings.ShortensWaits ? [PeriodMetrics.RecoveryLength] : [];
         return new BiasedMetrics(
-            Unmeasured: NamesOf([.. AlwaysUnmeasured, .. quantilesByPeriod, .. sharesByPeriod, .. pause, .. recovery]),
+            Unmeasured: NamesOf([.. AlwaysUnmeasured, .. byPeriod, .. pause, .. recovery]),
             Understated: NamesOf(settings.ShortensWaits ? StallSizes : []))
         { UnderstatedUnlessZero = NamesOf(Totals) };
     }

@@ -59,12 +59,12 @@ internal sealed record Criteria(IReadOnlyList<string> Decides, IReadOnlyDictiona
     public Criteria WithDefaultPrimary =>
         Decides.Count > 0 ? this : this with { Decides = [ArrivalObserver.FinalP50.Name] };
 
-    /// <summary>A metric's criterion, with the scenario's margin if it sets one. A latency's margin also holds
+    /// <summary>A metric's criterion, with the scenario's margin if it sets one. A metric's margin also holds
     /// for its periods.</summary>
     public Criterion Get(MetricDefinition metric)
     {
         bool isOverridden = Margins.TryGetValue(metric.Name, out Margin margin)
-            || (PeriodMetrics.Find(metric.Name) is { } part && Margins.TryGetValue(part.Latency.Name, out margin));
+            || Margins.TryGetValue(PeriodMetrics.WithoutPeriod(metric.Name), out margin);
         return isOverridden ? metric.Criterion with { Margin = margin, MarginReason = "set by the scenario" }
             : metric.Criterion;
     }

@@ -63,7 +63,7 @@ internal static class CutRollouts
             && rollout.Nodes.Members.ToArray().Any(node => plan.Nodes[node].Name == process.Node));
 
     private static bool IsOfPeriodBefore(MetricDefinition metric) =>
-        PeriodMetrics.Find(metric.Name)?.Period is Period.Before;
+        MetricPeriod.Of(metric.Name)?.Named is Period.Before;
 
     /// <summary>Whether a metric is a count, a total or a maximum, rather than a typical value or a ratio.</summary>
     private static bool OnlyGrows(MetricDefinition metric)

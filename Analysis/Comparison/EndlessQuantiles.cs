@@ -14,7 +14,8 @@ internal static class EndlessQuantiles
     {
         if (run.Health?.Fates is not { Failed: > 0 } fates) return null;
         string latency = PeriodMetrics.WithoutPeriod(metric);
-        if (!PeriodMetrics.IsLatency(latency)) return null;
+        // Records count these waits only by named period. In a written one, the quantile is a plain lower bound.
+        if (!PeriodMetrics.IsLatency(latency) || RequestedPeriods.Contains(metric)) return null;
         // The kind and level are the same in every period.
         PeriodMetric quantile = PeriodMetrics.Find(PeriodMetrics.In(latency, Period.After).Name)!;
         Period? period = run.IsDisturbed ? PeriodMetrics.Find(metric)?.Period : null;

@@ -53,7 +53,8 @@ internal sealed class OlderBackups
     /// <summary>Whether a metric could be higher if the chain were as old as the backups.</summary>
     public static bool MayUnderstate(MetricDefinition metric,
         Measurement run) => !RatioOfSums.IsZeroByConstruction(run, metric.Name)
-        && (DivergenceCaps.Metrics.Contains(metric) || Consequences.Contains(metric));
+        && (DivergenceCaps.Metrics.Contains(metric)
+            || Consequences.Contains(RequestedPeriods.WholeRunOf(metric.Name) ?? metric));
 
     /// <summary>Marks an exposed restore that did not diverge as censored, as it might have on the missing
     /// blocks.</summary>

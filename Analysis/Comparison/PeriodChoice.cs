@@ -86,10 +86,11 @@ internal sealed class PeriodChoice(StudyComparison wholeRuns)
     /// <see cref="StallGuard"/> applies; otherwise the metric itself.</summary>
     public static MetricDefinition WithStalls(MetricDefinition metric, SetSample set, SetSample other)
     {
-        if (PeriodMetrics.Find(metric.Name) is not { } periodMetric) return metric;
-        bool hasSettled = periodMetric.Period is Period.After
+        bool hasPeriod = PeriodMetrics.Find(metric.Name) is not null || RequestedPeriods.Contains(metric.Name);
+        if (!hasPeriod) return metric;
+        bool hasSettled = MetricPeriod.Of(metric.Name)?.Named is Period.After
             && set.Runs.Concat(other.Runs).All(run => run.Periods?.Settling is Settling.Settled);
-        return hasSettled ? metric : periodMetric.Latency;
+        return hasSettled ? metric : RequestedPeriods.WholeRunOf(metric.Name)!;
     }
 
     private static string? DisturbancePlanOf(SetSample set) =>

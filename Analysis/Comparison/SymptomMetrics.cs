@@ -44,12 +44,17 @@ internal static class SymptomMetrics
     public static bool CoversWholeRun(this Limit limit) =>
         limit.IsUpperLimit() && SymptomsByWindowMetric.ContainsKey(limit.Metric.Name);
 
-    /// <summary>Whether a limit is on the metric <c>symptoms</c>.</summary>
-    public static bool IsOnSymptoms(this Limit limit) => limit.Metric == HealthObserver.Symptoms;
+    /// <summary>Whether a limit is on the metric <c>symptoms</c>, in any period.</summary>
+    public static bool IsOnSymptoms(this Limit limit) =>
+        PeriodMetrics.WithoutPeriod(limit.Metric.Name) == HealthObserver.Symptoms.Name;
+
+    /// <summary>The symptoms of a run that lie in a limit's period.</summary>
+    public static IReadOnlyList<RunSymptom> SymptomsOf(this Limit limit, Measurement run) =>
+        PeriodSymptoms.FindAll(run, limit.Metric.Name);
 
     /// <summary>The symptoms of some runs, if they are what a limit is about; otherwise none.</summary>
     public static IReadOnlyList<SharedSymptom> SymptomsIn(this Limit limit, IReadOnlyList<Measurement> runs) =>
-        limit.IsOnSymptoms() ? Symptoms.GroupByKind(runs.SelectMany(Symptoms.InSet), runs.Count) : [];
+        limit.IsOnSymptoms() ? Symptoms.GroupByKind(runs.SelectMany(run => limit.SymptomsOf(run)), runs.Count) : [];
 
     /// <summary>A copy of a run in which a limit's metric has the value to judge. A run that lacks the metric still
     /// lacks it.</summary>
@@ -76,7 +81,7 @@ internal static class SymptomMetrics
     private static double? JudgedValue(Limit limit, Measurement run)
     {
         MetricDefinition metric = limit.Metric;
-        if (limit.IsOnSymptoms()) return Symptoms.InSet(run).Count;
+        if (limit.IsOnSymptoms()) return limit.SymptomsOf(run).Count;
         // An estimated halt risk already allows for the halts that chance brought about.
         if (!limit.CoversWholeRun() || run.Risk.Estimate(metric) is not null) return null;
         RunSymptom? symptom =

@@ -13,6 +13,9 @@ internal static class UnequalDisturbances
     /// parameter sets.</summary>
     private const double LengthTolerance = 0.1;
 
+    private static readonly MetricDefinition[] Means =
+        [ViewTimes.Mean, FinalityTimes.FirstMean, FinalityLag.P50, PublicationDelays.Mean, PipelineMetrics.SealingLag];
+
     /// <summary>The metric that replaces one that a longer disturbance dilutes; null for any other.</summary>
     public static MetricDefinition? FindReplacement(MetricDefinition metric) =>
         PeriodMetrics.Find(metric.Name) is { Period: Period.During or Period.Recovery } periodMetric
@@ -21,7 +24,7 @@ internal static class UnequalDisturbances
 
     /// <summary>Whether two sets cannot be compared in a metric.</summary>
     public static bool AreIncomparable(MetricDefinition metric, SetSample set, SetSample other) =>
-        FindReplacement(metric) is not null ? DifferInLength(set, other)
+        FindReplacement(metric) is not null || IsDilutedByDisturbance(metric) ? DifferInLength(set, other)
             : IsDilutedByLength(metric) && AreUnequal(TypicalLength(set), TypicalLength(other));
 
     public static bool DifferInLength(SetSample set, SetSample other) => DifferInLength(set.Disturbed, other.Disturbed);
@@ -35,10 +38,18 @@ internal static class UnequalDisturbances
         return Math.Max(ownTime.Seconds, other.Seconds) > (1 + tolerance) * Math.Min(ownTime.Seconds, other.Seconds);
     }
 
-    /// <summary>Whether a metric is a percentile, a rate or a share of a whole run.</summary>
-    private static bool IsDilutedByLength(MetricDefinition metric) =>
-        !metric.IsWindowMetric && !metric.IsExtreme && !RunPeriods.IsMetricByPeriod(metric.Name)
-        && (metric.Percentile is not null || metric.Unit is "share" or "1/s" or "per 1000");
+    /// <summary>Whether a metric is a percentile, a rate or a share of a whole run, or of all of it from some time
+    /// on.</summary>
+    private static bool IsDilutedByLength(MetricDefinition metric) => IsDiluted(metric)
+        && (!RunPeriods.IsMetricByPeriod(metric.Name) || MetricPeriod.Of(metric.Name)?.Times?.Until == SimTime.Never);
+
+    private static bool IsDilutedByDisturbance(MetricDefinition metric) =>
+        MetricPeriod.Of(metric.Name)?.Named is Period.During or Period.Recovery && IsDiluted(metric);
+
+    /// <summary>Whether healthy time improves a metric.</summary>
+    private static bool IsDiluted(MetricDefinition metric) => !metric.IsWindowMetric && !metric.IsExtreme
+        && (metric.Percentile is not null || metric.Unit is "share" or "1/s" or "per 1000"
+            || (RequestedPeriods.Contains(metric.Name) && Means.Contains(RequestedPeriods.WholeRunOf(metric.Name))));
 
     /// <summary>The median seconds of the runs that ended by themselves. A run with a halt is left out, as its length
     /// is the harm itself.</summary>

@@ -34,6 +34,16 @@ internal sealed class ScheduleRecorder(IReadOnlyList<Rollout> rollouts)
         waves[currentWave] = waves[currentWave] with { Until = at };
         bool startsNextWave = review.GoesOn && review.Wave + 1 < rollouts[review.Rollout].Waves.Count;
         if (startsNextWave) waves.Add(new WavePeriod(review.Rollout, review.Wave + 1, From: at, Until: null));
+        else if (review.GoesOn) BeginFollowers(review.Rollout, at);
+    }
+
+    private void BeginFollowers(int ended, SimTime at)
+    {
+        for (int index = ended + 1; index < rollouts.Count; index++)
+        {
+            if (rollouts[index].After == ended && waves[index].From < at)
+                waves[index] = waves[index] with { From = at };
+        }
     }
 
     /// <summary>

@@ -1,10 +1,11 @@
 using FlowSim.Analysis.Statistics;
+using FlowSim.Faults;
 
 namespace FlowSim.Analysis.Measures;
 
-/// <summary>The four parts into which disturbances divide a run, and its worst two minutes. Records store the numbers.
-/// </summary>
-internal enum Period : byte { Before, During, Recovery, After, Worst }
+/// <summary>The four parts into which disturbances divide a run, and its worst two minutes. For a rate, those may be
+/// the highest or the lowest. Records store the numbers.</summary>
+internal enum Period : byte { Before, During, Recovery, After, Worst, Highest, Lowest }
 
 /// <summary>The kind of a <see cref="Disturbance"/>. Records store the numbers.</summary>
 internal enum DisturbanceKind : byte { Fault, LoadStep, LiveChange, Rollout, Restart, Activation, BehindSchedule }
@@ -36,8 +37,8 @@ internal enum Settling : byte
 
 /// <summary>A run's disturbances, and its latencies in the periods between them.</summary>
 /// <param name="Disturbances">In the order of their starts; empty for an undisturbed run.</param>
-/// <param name="Values">The metrics by period. An undisturbed run stores none, as they are its whole-run values.
-/// </param>
+/// <param name="Values">The metrics by period. An undisturbed run stores only those for which its whole-run value
+/// cannot stand.</param>
 internal sealed record RunPeriods(
     IReadOnlyList<Disturbance> Disturbances, SimTime End, Settling Settling, IReadOnlyList<MetricValue> Values)
 {
@@ -76,6 +77,9 @@ internal sealed record RunPeriods(
     /// has no recovery to measure. False unless the plan has set it.</summary>
     public bool HasOnlyLastingFaults { get; init; }
 
+    /// <summary>The metrics whose worst two minutes differ from the whole run even without a disturbance.</summary>
+    public IReadOnlySet<string>? MetricsWithOwnWorst { get; init; }
+
     public bool IsDisturbed => Disturbances.Count > 0;
 
     public bool HasTemporaryDisturbance => Disturbances.Any(disturbance => disturbance.IsTemporary);
@@ -100,7 +104,35 @@ internal sealed record RunPeriods(
         CensoredValue? undisturbed = metric is RecoveryLength ? 0 : run.Find(wholeRunMetric);
         // Time compression removes a whole-run value, but leaves its periods without operator actions.
         if (undisturbed is null && !run.Biased.Unmeasured.Contains(wholeRunMetric)) return null;
-        return IsDisturbed ? MetricIndex.Find(Values, metric) : undisturbed;
+        return EqualsWholeRun(metric) ? undisturbed : MetricIndex.Find(Values, metric);
+    }
+
+    /// <summary>Whether a metric by period has its whole-run value, because nothing divides the run.</summary>
+    public bool EqualsWholeRun(string metric) => !IsDisturbed && MetricPeriod.Of(metric) switch
+    {
+        null => metric is RecoveryLength,
+        { Named: Period.Worst } => MetricsWithOwnWorst?.Contains(metric.Split(Separator)[0]) is not true,
+        { FollowsDisturbances: var follows } => follows,
+    };
+
+    /// <summary>The times that a period covers; null if the run lacks it. For the worst two minutes, they are all that
+    /// those may lie in.</summary>
+    /// <param name="inFlight">How long before the first disturbance a wait may begin, and still count with it.</param>
+    public TimeSpans? SpansOf(MetricPeriod period, SimTime warmUpEnd, SimDuration inFlight)
+    {
+        if (!period.FollowsDisturbances) return TimeSpans.Within(End, [period.Times ?? new(default, SimTime.Never)]);
+        SimTime first = Disturbances[0].From, after = AfterFrom ?? SimTime.Never;
+        Window[] during = [.. Outage.Union(Disturbances.Where(cause => cause.IsTemporary).Select(ActivePeriodOf))
+            .Select(active => new Window(active.From, active.Until < End ? active.Until.Value : SimTime.Never))];
+        IEnumerable<Window> spans = period.Named switch
+        {
+            Period.Before => [new Window(warmUpEnd, first)],
+            Period.During => during,
+            Period.After => [new Window(after, SimTime.Never)],
+            _ => during.Select(active => active.Until).Prepend(first)
+                .Zip(during.Select(active => active.From).Append(after), (from, until) => new Window(from, until)),
+        };
+        return TimeSpans.Within(End, spans, new Window(first - inFlight, first));
     }
 
     private Outage ActivePeriodOf(Disturbance disturbance) =>

@@ -14,6 +14,9 @@ internal enum StuckCause : byte
 
     /// <summary>It has not exited since it last worked, but processes no block.</summary>
     NoProgress,
+
+    /// <summary>Its image fails to start on it.</summary>
+    BrokenImage,
 }
 
 /// <summary>A node that stopped working for good, and what its last process did.</summary>

@@ -38,12 +38,20 @@ internal sealed class CollectionWatch(int clusters, ulong maxReferenceAge)
     private readonly List<Stall> stalls = [];
     private Height finalizedHeight;
     private SimTime finalizedAt;
+    private SampleLog? outageSamples;
 
     /// <summary>The waits of 10 s or more.</summary>
     public IReadOnlyList<Stall> Stalls => stalls;
 
     /// <summary>The index of the guarantees' queue, which comes after one queue per cluster.</summary>
     private int GuaranteeQueue => clusters;
+
+    public void SampleInto(PeriodSamples samples) => outageSamples = samples.Open(LongestOutage, (log, period) =>
+    {
+        IReadOnlyList<TimedSample> parts = log.PartsIn(period);
+        return new CensoredValue(parts.Select(part => part.Length.TotalSeconds).DefaultIfEmpty().Max(),
+            parts.Any(part => part.State is SampleState.Open) ? CensoringKind.AtLeast : CensoringKind.None);
+    });
 
     /// <summary>Handles a transaction whose client waits for an access node.</summary>
     public void OnUnanswered(TransactionId transaction, SimTime at)
@@ -85,6 +93,12 @@ internal sealed class CollectionWatch(int clusters, ulong maxReferenceAge)
     {
         EndAllWaits(end, isOpen: true);
         List<Stall> outages = stalls.FindAll(stall => stall.Length >= EndedOutages.Shortest);
+        foreach (Stall outage in outages)
+        {
+            outageSamples?.Add(new TimedSample(outage.From!.Value, outage.From.Value + outage.Length,
+                State: outage.IsOpen ? SampleState.Open : SampleState.Final));
+        }
+
         sheet.Put(LongestOutage,
             new CensoredValue(outages.Select(stall => stall.Length.TotalSeconds).DefaultIfEmpty().Max(),
             outages.Exists(stall => stall.IsOpen) ? CensoringKind.AtLeast : CensoringKind.None));

@@ -17,6 +17,12 @@ internal sealed class CrashWatch(RunSpec spec)
     /// <summary>Each node's last exit or refused start.</summary>
     private readonly (SimTime At, StuckCause Cause)?[] lastFailures = new (SimTime, StuckCause)?[spec.Nodes.Count];
 
+    /// <summary>Each exit that repeats an earlier one of its node.</summary>
+    private SampleLog? repeatedExits;
+
+    public void SampleInto(PeriodSamples samples) =>
+        repeatedExits = samples.Open(SymptomSigns.RepeatedCrashes, (log, period) => log.Sum(period));
+
     /// <summary>Why a node is stuck: its last failure since it stopped working.</summary>
     public StuckNode Diagnose(string name, DivergenceLog? log)
     {
@@ -25,7 +31,7 @@ internal sealed class CrashWatch(RunSpec spec)
         StuckCause cause = failure is null || failure.Value.At < start?.Idle?.From
             ? StuckCause.NoProgress : failure.Value.Cause;
         // A refused start opens no case.
-        if (cause is StuckCause.SchemaTooNew)
+        if (cause is StuckCause.SchemaTooNew or StuckCause.BrokenImage)
             start = log?.NextStarts.FirstOrDefault(next => next.Node == name) ?? start;
         return new StuckNode(name, cause, start?.Kind, start?.Image);
     }
@@ -45,9 +51,9 @@ internal sealed class CrashWatch(RunSpec spec)
     {
         if (FindFailure(node, notice) is { } failure) lastFailures[node] = (at, failure);
         // Only a run with an upgrade reports why a process ends, but a node without a beacon key exits in any run.
-        if (notice is Notice.BeaconKeyMissing) Count(node, CrashCause.NoBeaconKey);
+        if (notice is Notice.BeaconKeyMissing) Count(node, CrashCause.NoBeaconKey, at);
         if (notice is Notice.Ending { Cause: StopCause.Failure } && pendingCauses[node] is not CrashCause.NoBeaconKey)
-            Count(node, pendingCauses[node]);
+            Count(node, pendingCauses[node], at);
         pendingCauses[node] = notice switch
         {
             Notice.Started => CrashCause.OtherError,
@@ -62,7 +68,7 @@ internal sealed class CrashWatch(RunSpec spec)
 
     private StuckCause? FindFailure(int node, Notice notice) => notice switch
     {
-        Notice.RefusedToStart => StuckCause.SchemaTooNew,
+        Notice.RefusedToStart start => start.IsBroken ? StuckCause.BrokenImage : StuckCause.SchemaTooNew,
         Notice.Ending { Cause: StopCause.Outdated } => StuckCause.Outdated,
         Notice.Ending { Cause: StopCause.Failure } => ErrorOf(node),
         // Without an upgrade, nothing restarts a node, so one that is stuck has exited at its last stop.
@@ -72,6 +78,9 @@ internal sealed class CrashWatch(RunSpec spec)
 
     private StuckCause ErrorOf(int node) => (StuckCause)(pendingCauses[node] ?? CrashCause.OtherError);
 
-    private void Count(int node, CrashCause? cause) =>
-        exitCounts[(node, cause)] = exitCounts.GetValueOrDefault((node, cause)) + 1;
+    private void Count(int node, CrashCause? cause, SimTime at)
+    {
+        int count = exitCounts[(node, cause)] = exitCounts.GetValueOrDefault((node, cause)) + 1;
+        if (count > 1) repeatedExits?.Add(at, value: 1);
+    }
 }

@@ -36,6 +36,7 @@ internal sealed class HealthObserver : IMeter
     private ScheduleWatch schedule = null!;
     private PipelineObserver? pipeline;
     private Height finalizedHeight;
+    private Overload[] overloads = [];
 
     private HealthObserver(RunSpec spec)
     {
@@ -61,6 +62,18 @@ internal sealed class HealthObserver : IMeter
         pipeline = transactions;
         // Time in a planned pause does not make a transaction late.
         pipeline?.Harm.PlannedPauseWithin = pauses.PausedTimeWithin;
+    }
+
+    /// <summary>Whether some nodes usually seal without approvals, so that only emergency seals are a symptom.
+    /// </summary>
+    public static bool UsuallySealsUnverified(RunSpec spec) => spec.Pipeline is { UsualShareWithoutApprovals: > 0 };
+
+    public void SampleInto(PeriodSamples samples)
+    {
+        scripts.SampleInto(samples);
+        crashes.SampleInto(samples);
+        samples.Define(SymptomSigns.Overloads,
+            period => overloads.Count(overload => period.OverlapWith(overload.During) > SimDuration.Zero));
     }
 
     public void On(in TraceEvent entry)
@@ -121,6 +134,7 @@ internal sealed class HealthObserver : IMeter
             .. meters.OfType<RecoveryObserver>().SelectMany(runbook => runbook.RepairedStalls(end)),
             .. meters.OfType<ScriptedRecoveries>().SelectMany(script => script.FindRepairedStalls(end)),
         ];
+        overloads = Overloads.FindAll(Backlogs?.End() ?? [], run, longStalls, end);
         Health indicators = HealthIndicators.FromMetrics(run);
         string[] stuck = [.. indicators.StuckNodes, .. lags.FindStuck(end, finalization.LastProgressAt)];
         LossMetrics? losses = meters.OfType<LossObserver>().SingleOrDefault()?.Counts;
@@ -132,7 +146,7 @@ internal sealed class HealthObserver : IMeter
             Health = indicators with
             {
                 End = end,
-                UnverifiedSeals = spec.Pipeline is { UsualShareWithoutApprovals: > 0 }
+                UnverifiedSeals = UsuallySealsUnverified(spec)
                     ? (int)(run[PipelineMetrics.EmergencySeals.Name] ?? 0)
                     : indicators.UnverifiedSeals,
                 Stalls = storedStalls,
@@ -141,7 +155,7 @@ internal sealed class HealthObserver : IMeter
                 OperatorWaits = [.. SelectWaitsToStore(waits, storedStalls, run.Disruptions!)],
                 UnsealedShare = clients?.Harm.HarmedShare,
                 LateShare = clients?.Harm.LateShare,
-                Overloads = Overloads.Find(Backlogs?.End() ?? [], run, longStalls, end),
+                Overloads = Overloads.SelectLargest(overloads),
                 Load = meters.OfType<LoadObserver>().SingleOrDefault()?.Timeline(end, losses!.TakenByAccessNodes),
                 PoolDrops = losses?.Fates().PoolDrops(),
                 Fates = clients is null ? null : CollectFates(losses!, clients.Transactions, periods),

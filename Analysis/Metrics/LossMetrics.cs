@@ -32,6 +32,7 @@ internal sealed class LossMetrics(TransactionAccount account)
 
     private readonly long[] failuresByReason = new long[Enum.GetValues<LossReason>().Length];
     private long sealedCount, underWay, expired;
+    private SampleLog? expiredSamples, droppedSamples, lostSamples;
 
     /// <summary>Whether transactions under way may still raise each count, which is then a lower bound.</summary>
     private bool mayExpire, mayDrop, mayLose;
@@ -49,22 +50,36 @@ internal sealed class LossMetrics(TransactionAccount account)
             .Where(loss => loss.Count > 0).OrderByDescending(loss => loss.Count),
     ]);
 
+    public void SampleInto(PeriodSamples samples)
+    {
+        expiredSamples = samples.Open(Expired, (log, period) => log.Sum(period));
+        droppedSamples = samples.Open(Dropped, (log, period) => log.Sum(period));
+        lostSamples = samples.Open(Lost, (log, period) => log.Mean(period));
+    }
+
     /// <summary>Counts a transaction whose record is closed, at the latest when the run ends.</summary>
     public void CountClosed(TransactionRecord record, SimTime now)
     {
-        LossReason? failure = account.WhyFailed(record, now);
+        LossReason? failure = record.IsSealed ? null : account.WhyFailed(record, now);
         if (record.IsSealed) sealedCount++;
         else if (failure is { } reason) failuresByReason[(int)reason]++;
-        else CountUnderWay(record, now);
+        else underWay++;
 
-        bool reachedAccessNode = record.Transaction is not null, isInFinalizedBlock = record.Block is not null;
-        if (!reachedAccessNode) return;
-        TakenByAccessNodes++;
-        if (!isInFinalizedBlock) CountExpiry(record, now);
+        bool mayFail = !record.IsSealed && failure is null && record.Block is null;
+        LossReason? lastLoss = mayFail ? record.Copies?.LastLoss?.Reason : null;
+        bool isNearDrop = IsPoolDrop(lastLoss);
+        bool isNearLoss = mayFail && (IsHeldUp(record, now) || lastLoss is LossReason.AccessNodeStopped
+            or LossReason.CollectionNodesStopped or LossReason.ConsensusNodesStopped);
+        (mayDrop, mayLose) = (mayDrop || isNearDrop, mayLose || isNearLoss);
+        droppedSamples?.Add(record.ToSample(now, IsPoolDrop(failure), StateOf(isNearDrop, mayFail)));
+        lostSamples?.Add(record.ToSample(now, failure is not null, StateOf(isNearDrop || isNearLoss, mayFail)));
+        if (record.Transaction is not null) TakenByAccessNodes++;
+        CountExpiry(record, now);
     }
 
-    public void Report(MetricSheet sheet, bool endsWithBacklog)
+    public void Report(MetricSheet sheet, SimTime end, bool endsWithBacklog)
     {
+        if (endsWithBacklog) expiredSamples?.Add(new TimedSample(end, end, Weight: 0, State: SampleState.Open));
         TransactionFates fates = Fates();
         if (TakenByAccessNodes == 0 && fates.Failed == 0) return;
         Put(Expired, expired, mayExpire || endsWithBacklog);
@@ -80,20 +95,25 @@ internal sealed class LossMetrics(TransactionAccount account)
     private static bool IsHeldUp(TransactionRecord record, SimTime now) =>
         now - record.LastCallAt > TransactionTimes.Horizon;
 
-    private void CountUnderWay(TransactionRecord record, SimTime now)
+    private static bool IsPoolDrop(LossReason? reason) =>
+        reason is LossReason.FullTransactionPool or LossReason.FullGuaranteePool;
+
+    /// <param name="isNear">Whether a transaction shows signs of failing in some way.</param>
+    /// <param name="isPossible">Whether it still could at all.</param>
+    private static SampleState StateOf(bool isNear, bool isPossible)
     {
-        underWay++;
-        if (record.Block is not null) return;
-        LossReason? lastLossReason = record.Copies?.LastLoss?.Reason;
-        mayDrop |= lastLossReason is LossReason.FullTransactionPool or LossReason.FullGuaranteePool;
-        mayLose |= IsHeldUp(record, now) || lastLossReason is LossReason.AccessNodeStopped
-            or LossReason.CollectionNodesStopped or LossReason.ConsensusNodesStopped;
+        if (isNear) return SampleState.Open;
+        return isPossible ? SampleState.MayRise : SampleState.Final;
     }
 
     private void CountExpiry(TransactionRecord record, SimTime now)
     {
-        if (record.Refusal is not (null or LossReason.OldReference)) return; // Refused for another reason.
-        if (record.Refusal is LossReason.OldReference || account.HasExpired(record)) expired++;
-        else mayExpire |= IsHeldUp(record, now);
+        // It must have reached an access node, be in no finalized block, and not be refused for another reason.
+        bool canExpire = record is { Transaction: not null, Block: null, Refusal: null or LossReason.OldReference };
+        bool hasExpired = canExpire && (record.Refusal is LossReason.OldReference || account.HasExpired(record));
+        bool isNear = canExpire && !hasExpired && IsHeldUp(record, now);
+        if (hasExpired) expired++;
+        mayExpire |= isNear;
+        expiredSamples?.Add(record.ToSample(now, hasExpired, StateOf(isNear, canExpire && !hasExpired)));
     }
 }

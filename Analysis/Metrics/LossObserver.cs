@@ -45,6 +45,8 @@ internal sealed class LossObserver(RunSpec spec, PipelineSpec pipeline) : IMeter
         account.Closed += (record, _) => Forget(record.Copies);
     }
 
+    public void SampleInto(PeriodSamples samples) => Counts.SampleInto(samples);
+
     public void Ingested(SimTime at, ClusterId cluster, TransactionId transaction)
     {
         account.Find(transaction)?.Cluster ??= cluster;
@@ -116,7 +118,7 @@ internal sealed class LossObserver(RunSpec spec, PipelineSpec pipeline) : IMeter
     /// <remarks>The <see cref="PipelineObserver"/> has closed the account by now.</remarks>
     public void Report(MetricSheet sheet, SimTime end, RunResult? result)
     {
-        if (Requirement.Transactions.IsMet(spec)) Counts.Report(sheet, load?.EndsWithBacklog(end) is true);
+        if (Requirement.Transactions.IsMet(spec)) Counts.Report(sheet, end, load?.EndsWithBacklog(end) is true);
     }
 
     private CopyLoss LossNow(LossReason reason, SimTime at) => new(reason, at, finalizedHeight.Value);

@@ -14,8 +14,13 @@ internal static class Overloads
     private static readonly SimDuration PipelineTransit = SimDuration.FromSeconds(15);
 
     /// <summary>The largest overload of each stage. The stage that is furthest over its capacity is first.</summary>
+    public static Overload[] SelectLargest(IEnumerable<Overload> overloads) =>
+        [.. overloads.OrderByDescending(overload => overload.BacklogSeconds).DistinctBy(overload => overload.Stage)
+            .OrderByDescending(overload => overload.LoadFactor)];
+
+    /// <summary>Every overload of a run.</summary>
     /// <param name="measuredStalls">The run's long stalls, with or without a known cause.</param>
-    public static Overload[] Find(BacklogGrowth[] backlogs, Measurement run, Stall[] measuredStalls, SimTime end)
+    public static Overload[] FindAll(BacklogGrowth[] backlogs, Measurement run, Stall[] measuredStalls, SimTime end)
     {
         IReadOnlyList<Disruption> disruptions = run.Disruptions!;
         (Outage During, LoadedStage First)[] stalls =
@@ -37,8 +42,7 @@ internal static class Overloads
         // The throttle answers a sealing lag. It is the bottleneck only if nothing else explains that lag.
         if (large is [])
             large = [.. throttled.Where(growth => PrecedesStalls(growth) && IsLarge(growth, run, holdUps: []))];
-        return [.. large.Select(growth => growth.Overload).OrderByDescending(overload => overload.BacklogSeconds)
-            .DistinctBy(overload => overload.Stage).OrderByDescending(overload => overload.LoadFactor)];
+        return [.. large.Select(growth => growth.Overload)];
 
         IEnumerable<HoldUp> AllHoldUpsOf(Overload overload) =>
             HoldUpsOf(overload.Stage).Concat(FindUpstreamBacklogs(overload, unthrottled)).Concat(Throttles(overload));

@@ -18,7 +18,7 @@ internal sealed record PeriodMetric(MetricDefinition Latency, LatencyKind Kind, 
 }
 
 /// <summary>Defines the metrics restricted to one period of a disturbed run, such as <c>tx-seal-p99:during</c>.
-/// <see cref="RunPeriods"/> holds their values.</summary>
+/// <see cref="RunPeriods"/> holds their values, and those of the <see cref="RequestedPeriods"/>.</summary>
 internal static class PeriodMetrics
 {
     /// <summary>The suffix with which a scenario asks for a latency over the whole run, instead of by period.</summary>
@@ -53,8 +53,8 @@ internal static class PeriodMetrics
     public static readonly IReadOnlyList<MetricDefinition> Shares =
         [ArrivalObserver.LongWaits, PipelineMetrics.Unsealed, PipelineMetrics.Refused, LossMetrics.Lost];
 
-    /// <summary>The periods in which a bound must hold if it names none. The <see cref="Shares"/> have only these.
-    /// </summary>
+    /// <summary>The periods in which a bound must hold if it names none. The <see cref="Shares"/> have the others
+    /// only on request.</summary>
     /// <remarks>The order matters: the first is reported in a tie, as when the worst period only copies the value
     /// after.</remarks>
     public static readonly Period[] PeriodsForBounds = [Period.After, Period.Worst];
@@ -99,25 +99,31 @@ internal static class PeriodMetrics
     /// <summary>Whether a metric is one of the <see cref="Latencies"/> or <see cref="Shares"/>.</summary>
     public static bool HasPeriods(string metric) => ByPeriod.ContainsKey((metric, Period.After));
 
-    /// <summary>One of the <see cref="Latencies"/> or <see cref="Shares"/> in a period.</summary>
-    public static MetricDefinition In(string metric, Period period) => ByPeriod[(metric, period)];
+    /// <summary>Whether every disturbed run measures a metric in a period.</summary>
+    public static bool IsAlwaysMeasured(string metric, Period period) => ByPeriod.ContainsKey((metric, period));
+
+    /// <summary>A whole-run metric in one of its periods.</summary>
+    public static MetricDefinition In(string metric, Period period) => ByPeriod.GetValueOrDefault((metric, period))
+        ?? RequestedPeriods.Find($"{metric}{RunPeriods.Separator}{NameOf(period)}")
+        ?? throw new KeyNotFoundException($"{metric} has no period {period}");
 
     /// <summary>The name of a metric in a period, or as it is without one.</summary>
     public static string NameIn(string metric, Period? period) =>
         period is { } known ? In(WithoutPeriod(metric), known).Name : metric;
 
-    public static MetricDefinition Restrict(MetricDefinition metric, Period period) => metric with
+    public static MetricDefinition Restrict(MetricDefinition metric, MetricPeriod period) => metric with
     {
-        Name = $"{metric.Name}{RunPeriods.Separator}{NameOf(period)}",
-        Meaning = $"`{metric.Name}` over the waits that began {PeriodPhrase(period)}.",
+        Name = $"{metric.Name}{RunPeriods.Separator}{period.Name}",
+        Meaning = $"`{metric.Name}` over the waits that began {period.Phrase}.",
         Headline = null,
-        Label = $"{metric.DisplayName} {PeriodPhrase(period)}",
+        Label = $"{metric.DisplayName} {period.Phrase}",
         IsHiddenIfUnmeasured = true,
     };
 
     /// <summary>A metric's name without its period.</summary>
     public static string WithoutPeriod(string metric) =>
-        PartsByName.TryGetValue(metric, out var parts) ? parts.Plain : WithoutRunSuffix(metric);
+        PartsByName.TryGetValue(metric, out var parts) ? parts.Plain
+            : metric.IndexOf(RunPeriods.Separator) is >= 0 and var separator ? metric[..separator] : metric;
 
     public static bool CoversWholeRun(string metric) => metric.EndsWith(WholeRunSuffix, StringComparison.Ordinal);
 
@@ -135,20 +141,13 @@ internal static class PeriodMetrics
         where value is not null
         select new MetricValue(metric.Name, value.Value.Value, value.Value.Censoring);
 
-    public static string NameOf(Period period) => period.ToString().ToLowerInvariant();
+    public static string NameOf(Period period) => MetricPeriod.NameOf(period);
 
-    public static string PeriodPhrase(Period period) => period switch
-    {
-        Period.Before => "before the disturbance",
-        Period.During => "during the disturbance",
-        Period.Recovery => "in the recovery",
-        Period.Worst => "in the worst two minutes",
-        _ => "after the recovery",
-    };
+    public static string PeriodPhrase(Period period) => ((MetricPeriod)period).Phrase;
 
     private static IEnumerable<PeriodMetric> DefineByPeriod(
         LatencyKind kind, IEnumerable<MetricDefinition> latencies) =>
         from latency in latencies
-        from period in Enum.GetValues<Period>()
+        from period in RunPeriods.ConsecutivePeriods.Append(Period.Worst)
         select new PeriodMetric(latency, kind, period);
 }

@@ -44,7 +44,14 @@ internal sealed class PeriodObserver : IMeter
         arrivals = new ArrivalObserver(spec, log);
         warmUp = new WarmUp(new ObservedCommittee(new NodeDirectory(spec), warmupViews));
         log.WarmUpEnd = warmUp.End;
+        if (spec.RequestedPeriods is []) return;
+        HashSet<string> wanted = [.. spec.RequestedPeriods.Select(PeriodMetrics.WithoutPeriod)];
+        if (wanted.Contains(HealthObserver.Symptoms.Name)) wanted.UnionWith(SymptomSigns.All.Select(sign => sign.Name));
+        Samples = new PeriodSamples(wanted);
     }
+
+    /// <summary>The samples for the <see cref="RequestedPeriods"/>; null if the run has none.</summary>
+    public PeriodSamples? Samples { get; }
 
     /// <summary>Each period's waits of refused and lost transactions, once <see cref="Periods"/> has divided the
     /// run.</summary>
@@ -66,6 +73,8 @@ internal sealed class PeriodObserver : IMeter
         pipeline?.LogTo(log);
         transactions = pipeline?.Harm;
     }
+
+    public void SampleInto(PeriodSamples samples) => log.Samples = new WaitSamples(samples);
 
     public void On(in TraceEvent entry)
     {
@@ -118,9 +127,21 @@ internal sealed class PeriodObserver : IMeter
             : Divide(run, end);
         return periods with
         {
+            MetricsWithOwnWorst = RequestedPeriods.WithOwnWorst,
             PackedCurves = WaitCurve.Pack(log.Curves),
             CatchUpSeconds = run[Recovery.Time.Name] is null ? null : recoveries.CatchUpSeconds,
         };
+    }
+
+    /// <summary>Adds the <see cref="RequestedPeriods"/> to a run that has all its other measurements.</summary>
+    /// <param name="endedEarly">Whether a halt ended the run.</param>
+    public Measurement WithRequestedValues(Measurement run, bool endedEarly)
+    {
+        if (Samples is null) return run;
+        RunPeriods periods = run.Periods!;
+        RequestedPeriodValues requested = new(run, periods, Samples, warmUp.End, endedEarly);
+        MetricValue[] values = [.. periods.Values, .. spec.RequestedPeriods.SelectMany(requested.Measure)];
+        return run with { Periods = periods with { Values = values } };
     }
 
     private RunPeriods Divide(Measurement run, SimTime end)

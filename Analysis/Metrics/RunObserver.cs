@@ -54,6 +54,8 @@ public sealed class RunObserver : IProbe, IHasStageProbes
             ?.Connect(pipeline!.Account, meters.OfType<LoadObserver>().SingleOrDefault(), causes.Recorder);
         meters.OfType<PeriodObserver>().Single().Connect(consensus, pipeline, divergence);
         health.Connect(consensus, pipeline, causes.Recorder);
+        if (meters.OfType<PeriodObserver>().Single().Samples is not { } samples) return;
+        foreach (IMeter meter in meters) meter.SampleInto(samples);
     }
 
     internal ulong HighestView => consensus.HighestView;
@@ -121,6 +123,7 @@ public sealed class RunObserver : IProbe, IHasStageProbes
             Change = change?.Summarize(run, consensus.ParameterChangeTimes, end),
             Periods = meters.OfType<PeriodObserver>().Single().Periods(run, end),
         };
-        return health.WithHealth(run.WithUnobservedZerosCensored(), end, result, meters);
+        run = health.WithHealth(run.WithUnobservedZerosCensored(), end, result, meters);
+        return meters.OfType<PeriodObserver>().Single().WithRequestedValues(run, consensus.HaltEndedRun);
     }
 }

@@ -16,6 +16,9 @@ internal sealed class ScriptFailures(PlannedPauses pauses)
     /// <summary>The scripts that no node could execute, or that found their access node offline.</summary>
     public long Refused { get; private set; }
 
+    public void SampleInto(PeriodSamples samples) =>
+        samples.Define(SymptomSigns.ScriptLoss, period => SymptomSigns.FindWorstLoss(harmedShares, period));
+
     public void On(int node, Notice notice, SimTime at)
     {
         switch (notice)

@@ -60,6 +60,14 @@ internal sealed class TimedShares(int seconds = 0)
         return whole > 0 ? part / whole : null;
     }
 
+    /// <summary>The seconds that begin in a period, one after the other.</summary>
+    public TimedShares Within(TimeSpans period)
+    {
+        TimedShares within = new();
+        within.bySecond.AddRange(bySecond.Where((_, second) => period.Contains(SimTime.FromSeconds(second))));
+        return within;
+    }
+
     /// <summary>The first range with the highest share; null if all are empty.</summary>
     public (SecondRange Range, double Share)? FindHighest(ReadOnlySpan<SecondRange> ranges)
     {

@@ -24,6 +24,7 @@ internal sealed class TransactionHarm(TransactionAccount account)
 
     private SimDuration longestWait;
     private bool hasOpenSlowWait;
+    private SampleLog? slowSamples, refusedSamples;
 
     /// <summary>The longest time to seal in about the last 30 s in which any transaction was sealed.</summary>
     private (SimTime At, SimDuration Took)? slowestRecentSeal;
@@ -41,6 +42,16 @@ internal sealed class TransactionHarm(TransactionAccount account)
     public IEnumerable<(MetricDefinition Metric, TimedShares Counts)> Shares =>
         [(PipelineMetrics.Unsealed, unsealedShares), (PipelineMetrics.Refused, refusedShares),
             (LossMetrics.Lost, failedShares)];
+
+    public void SampleInto(PeriodSamples samples)
+    {
+        slowSamples = samples.Open(Slow, (log, period) => log.Sum(period));
+        refusedSamples = samples.Open(PipelineMetrics.Refused);
+        samples.Define(SymptomSigns.TransactionLoss, period => SymptomSigns.FindWorstLoss(harmedShares, period));
+    }
+
+    /// <summary>The share of all transactions of a period that were refused; null without any.</summary>
+    public CensoredValue? RefusedShareIn(TimeSpans period) => refusedSamples!.Mean(period);
 
     public LossWindow FindWorstWindow(SimTime end) => LossWindows.FindWorst(harmedShares, end);
 
@@ -64,24 +75,30 @@ internal sealed class TransactionHarm(TransactionAccount account)
 
         harmedShares.Count(record.SubmittedAt, isHarmed);
         failedShares.Count(record.SubmittedAt, hasFailed);
-        refusedShares.Count(record.SubmittedAt, record.Refusal is not null || fate is Fate.Refused);
+        bool isRefused = record.Refusal is not null || fate is Fate.Refused;
+        refusedShares.Count(record.SubmittedAt, isRefused);
+        refusedSamples?.Add(
+            record.ToSample(now, isRefused, isRefused || record.IsCallOver ? SampleState.Final : SampleState.MayRise));
         unsealedShares.Count(record.SubmittedAt, hasFailed || took > unsealedLimit);
         if (isHarmed || isSealed) withOutcome++;
         if (isHarmed) harmed++;
         if (isHarmed && isSealed) sealedLate++;
-        if (hasFailed) slow++;
-        else CountWait(record, now, isSealed);
+        bool isSlow = hasFailed || CountWait(record, now, isSealed);
+        if (isSlow) slow++;
+        slowSamples?.Add(
+            record.ToSample(now, isSlow, isSlow && !hasFailed && !isSealed ? SampleState.Open : SampleState.Final));
     }
 
     /// <summary>Counts the time to seal that the latencies have: until the client's access node reports it.</summary>
-    private void CountWait(TransactionRecord record, SimTime now, bool isSealed)
+    /// <returns>Whether the transaction is slow.</returns>
+    private bool CountWait(TransactionRecord record, SimTime now, bool isSealed)
     {
         SimDuration waited = record.TimeToSeal ?? now - record.SubmittedAt;
         longestWait = SimDuration.Max(longestWait, waited);
-        if (waited <= TransactionTimes.Horizon) return;
-        slow++;
+        if (waited <= TransactionTimes.Horizon) return false;
         hasOpenSlowWait |= record.TimeToSeal is null;
         if (!isSealed) overdue++;
+        return true;
     }
 
     /// <summary>The share of all transactions that were refused; null without any.</summary>

@@ -80,6 +80,10 @@ internal sealed class TransactionRecord(TransactionId id, SimTime submittedAt)
         return isReportOverdue ? onChain : TimeToSeal;
     }
 
+    /// <summary>The transaction as a sample of a count or share, from its submission to its seal or to now.</summary>
+    public TimedSample ToSample(SimTime now, bool counts, SampleState state = SampleState.Final) =>
+        new(submittedAt, submittedAt + SealedAfter(now) ?? now, Value: counts ? 1 : 0, State: state);
+
     /// <summary>Notes what the access node tells the client.</summary>
     public void RecordStatus(Notice.StatusChanged changed, SimTime now)
     {

@@ -17,9 +17,13 @@ internal static class UnobservedZeros
     public static Measurement WithUnobservedZerosCensored(this Measurement run) =>
         run.Halted is null ? run : run with { Values = [.. run.Values.Select(CensorIfUnobserved)] };
 
-    private static MetricValue CensorIfUnobserved(MetricValue value)
+    /// <summary>A value of a time that ends in a halt.</summary>
+    public static CensoredValue Censor(string metric, CensoredValue value)
     {
-        if (value is not { Value: 0, Censoring: CensoringKind.None } || !IsBlindInHalt(value.Name)) return value;
-        return value with { Censoring = MetricCatalogue.Named(value.Name).Criterion.CensoringIfWorse };
+        if (value is not { Value: 0, Censoring: CensoringKind.None } || !IsBlindInHalt(metric)) return value;
+        return value with { Censoring = MetricCatalogue.Named(metric).Criterion.CensoringIfWorse };
     }
+
+    private static MetricValue CensorIfUnobserved(MetricValue value) =>
+        value with { Censoring = Censor(value.Name, value.Number).Censoring };
 }

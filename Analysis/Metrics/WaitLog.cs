@@ -44,6 +44,9 @@ internal sealed class WaitLog
     /// slices after a cut.</summary>
     public SimTime WarmUpEnd { get; set; } = SimTime.Never;
 
+    /// <summary>If set, each wait is also kept there.</summary>
+    public WaitSamples? Samples { get; set; }
+
     public WaitSlice BeforeFirstCut { get; } = new(SimTime.Zero);
 
     /// <summary>The slices from the first cut on. Each lasts until the next.</summary>
@@ -69,6 +72,7 @@ internal sealed class WaitLog
         LatencyKind kind, SimTime began, SimDuration took, bool isOpen = false, EndlessWaits? endlessCount = null)
     {
         CurveOf(kind).Add(began, took, isOpen);
+        Samples?.Add(kind, began, took, isOpen, isEndless: endlessCount?.Share > 0);
         if (!mayBeDisturbed) return;
         WindowsOf(kind).Add(began, took, took + Resolution, isOpen, endlessCount ?? default);
         if (SliceOf(began, began + took).Slice is not { } slice) return;
@@ -80,6 +84,7 @@ internal sealed class WaitLog
     public void AddEvenly(LatencyKind kind, SimTime from, SimTime until, SimTime endedAt, bool isOpen)
     {
         CurveOf(kind).AddEvenly(from, until, endedAt, isOpen);
+        Samples?.AddEvenly(kind, from, until, endedAt, isOpen);
         if (!mayBeDisturbed) return;
         WindowsOf(kind).AddEvenly(from, until, endedAt, isOpen);
         while (from < until)

@@ -10,16 +10,19 @@ internal sealed class WindowPeriods(Measurement run, RunPeriods periods, WaitLog
 {
     private readonly Dictionary<int, SecondRange[]> disturbedWindowsByEnd = [];
 
-    /// <summary>The second at which the windows begin. If the first disturbance changes parameters or rules, that may
-    /// be an improvement, so the time before it does not count. Otherwise all of the run counts, so that a harmless
-    /// fault cannot hide an earlier random outage.</summary>
-    private readonly int firstSecond =
-        ChangesParametersOrRules(periods.Disturbances[0]) ? SecondRange.SecondOf(periods.Disturbances[0].From) : 0;
+    private readonly int firstSecond = FirstSecondOf(periods);
 
     /// <summary>The end of the recovery; null if the run does not settle.</summary>
     private readonly SimTime? settledAt = periods.Settling is Settling.Settled ? periods.AfterFrom : null;
 
     private int EndSecond => SecondRange.SecondOf(periods.End);
+
+    /// <summary>The second at which the windows begin. If the first disturbance changes parameters or rules, that may
+    /// be an improvement, so the time before it does not count. Otherwise all of the run counts, so that a harmless
+    /// fault cannot hide an earlier random outage.</summary>
+    public static int FirstSecondOf(RunPeriods periods) =>
+        periods.Disturbances is [var first, ..] && ChangesParametersOrRules(first) ? SecondRange.SecondOf(first.From)
+            : 0;
 
     public IEnumerable<EndlessLatency> CountEndless() =>
         from kind in Enum.GetValues<LatencyKind>()

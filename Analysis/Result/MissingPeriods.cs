@@ -21,17 +21,19 @@ internal static class MissingPeriods
     {
         bool needsAfter = NeedsPeriodAfter(result);
         bool needsDuring =
-            ListPeriodMetrics(result).Any(metric => PeriodMetrics.Find(metric) is { Period: Period.During });
+            ListPeriodMetrics(result).Any(metric => MetricPeriod.Of(metric)?.Named is Period.During);
         return [.. SamplePeriods.FindAll(result)
             .Where(sample => sample.NeededSeconds is not null
                 && (needsAfter || (needsDuring && sample.HasUnfinishedRollout)))];
     }
 
-    /// <summary>The metrics that rank the sets or fill the map, and are measured in one period.</summary>
+    /// <summary>The metrics that rank the sets or fill the map, and are measured in a period that depends on the
+    /// disturbances.</summary>
     private static IEnumerable<string> ListPeriodMetrics(ScenarioResult result) =>
-        result.RankingMetrics.Append(result.Map?.Metric ?? "").Where(RunPeriods.IsMetricByPeriod);
+        result.RankingMetrics.Append(result.Map?.Metric ?? "").Where(RunPeriods.IsMetricByPeriod)
+            .Where(metric => !RequestedPeriods.IgnoresDisturbances(metric));
 
     public static bool NeedsPeriodAfter(ScenarioResult result) => result.Subject is AnswerSubject.Impact
         || ListPeriodMetrics(result)
-        .Any(metric => PeriodMetrics.Find(metric)?.Period is not (Period.Before or Period.During));
+        .Any(metric => MetricPeriod.Of(metric)?.Named is not (Period.Before or Period.During));
 }

@@ -60,6 +60,13 @@ public sealed record FactorLevel(string Factor, string Text, double? Value)
     /// <summary>Whether a higher value is easier on the network.</summary>
     internal bool IsHigherMilder { get; init; }
 
+    /// <summary>A sort key that grows as a level gets harder on the network. Null for a word such as <c>none</c> or
+    /// <c>unlimited</c>, which so comes first.</summary>
+    internal double? Harshness => ForDisplay.Value is { } value ? Math.Abs(value) * (IsHigherMilder ? -1 : 1) : null;
+
+    /// <summary>The only conditions whose runs the factor changes; null if it changes the base case too.</summary>
+    internal IReadOnlyList<string>? OnlyIn { get; init; }
+
     /// <summary>The level as it was simulated, if that says more than the written value: a share rounded to whole
     /// nodes, or a period as its length. Otherwise null.</summary>
     internal FactorLevel? Simulated { get; init; }

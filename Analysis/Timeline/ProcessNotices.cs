@@ -20,6 +20,7 @@ internal static class ProcessNotices
         Notice.Restored restored => FormattableString.Invariant(
             $"has its database replaced: finalized height goes from {restored.Lost.Value} to {restored.Head.Value}"),
         Notice.Cloned cloned => $"gets a copy of the database of {directory.Name(cloned.From.Index)}",
+        Notice.RefusedToStart { IsBroken: true } failed => $"fails to start image {ImageName(failed.Image, directory)}",
         Notice.RefusedToStart refused =>
             $"cannot start image {ImageName(refused.Image, directory)}: the database schema is too new for it",
         Notice.IncidentNoticed noticed => FormattableString.Invariant(

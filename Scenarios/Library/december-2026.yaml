@@ -35,14 +35,22 @@ scenarios:
         - { image: new, of: { operator: foundation }, from: 10s, restart: false }
         - { image: new, of: { role: execution, except: [execution-001] }, from: 10s, restart: false }
         # A minute after the height, verifiers restart together, and then access nodes one at a time.
-        - { image: new, of: { operator: foundation, role: verification }, from: 1m, not-before-height: 3075 }
-        - { image: new, of: { operator: foundation, role: access }, from: 1m, after-previous: true, max-offline: 1% }
+        - name: verifiers
+          image: new
+          of: { operator: foundation, role: verification }
+          from: 1m
+          not-before-height: 3075
+        - image: new
+          of: { operator: foundation, role: access }
+          after: verifiers
+          one-by-one: {}
+          wait-for: caught-up
         # Once sealing has recovered, collection nodes restart 30 s apart.
         - image: new
           of: { operator: foundation, role: collection }
           from: 1m
           not-before-height: 3900
-          waves: [ &one { canaries: 1, soak: 30s }, *one, *one, *one, *one, *one, { rest: true } ]
+          one-by-one: { pause: 30s }
         # The other operators' verifiers and access node follow 15 min after the height.
         - image: new
           of: { nodes: [verification-005, verification-006, access-004] }

@@ -36,10 +36,11 @@ internal static class MetricsPage
         if (ungrouped.Count > 0) AddTable(page, "Others", ungrouped);
         AddTable(page, "Periods", [PeriodMetrics.RecoveryLength]);
         page.Paragraph(
-            "Every quantile of a latency also has a value in each [period](../statistics.md#periods). Append "
-            + "`:before`, `:during`, `:recovery`, `:after` or `:worst` to its name, as in "
-            + "`wait-to-finality-p99:worst`. These shares have `:worst` and `:after`: "
-            + $"{string.Join(", ", PeriodMetrics.Shares.Select(share => $"`{share.Name}`"))}.");
+            "A metric over time also has a value in each [period](../statistics.md#periods). Append `:before`, "
+            + "`:during`, `:recovery`, `:after`, `:worst` or times to its name, as in `wait-to-finality-p99:worst` or "
+            + "`block-rate:5m..`. Those metrics are the quantiles of a latency, and "
+            + string.Join(", ", RequestedPeriods.Metrics.Except(PeriodMetrics.Latencies)
+                .Select(metric => $"`{metric.Name}`").Order(StringComparer.Ordinal)) + ".");
         page.Heading("Classes of starts");
         page.Table(["`CLASS` in a metric's name", "meaning"], MetricFamilies.ClassRows);
         return page.ToString();

@@ -124,11 +124,15 @@ public abstract partial record Notice
         public override void Into(TraceDigest digest) => digest.Add(83, (ulong)What, 0, 0);
     }
 
-    /// <summary>An image refuses to start, because the database schema is newer than it supports.</summary>
+    /// <summary>An image does not start, because it is broken or the database schema is newer than it supports.
+    /// </summary>
     /// <param name="Image">The image's number in the run.</param>
     public sealed record RefusedToStart(int Image) : Notice
     {
-        public override void Into(TraceDigest digest) => digest.Add(64, (ulong)Image, 0, 0);
+        /// <summary>Whether the image itself fails on this node, whatever its database.</summary>
+        internal bool IsBroken { get; init; }
+
+        public override void Into(TraceDigest digest) => digest.Add(64, (ulong)Image, IsBroken ? 1UL : 0, 0);
     }
 
     /// <summary>The node migrates its database to an image's schema, and then starts.</summary>

@@ -45,6 +45,10 @@ internal sealed class Quantiles : IEquatable<Quantiles>
         return new Quantiles(Array.ConvertAll(body, Scaled), Array.ConvertAll(tail, Scaled));
     }
 
+    /// <summary>The distribution with every value divided by a whole number.</summary>
+    public Quantiles DividedBy(long divisor) =>
+        new(Array.ConvertAll(body, value => value / divisor), Array.ConvertAll(tail, value => value / divisor));
+
     /// <summary>Any distribution by its quantile function, which must not decrease.</summary>
     /// <param name="quantile">The value at a probability in [0, 1 − 1/Bins²].</param>
     /// <exception cref="ArgumentException">It decreases somewhere.</exception>

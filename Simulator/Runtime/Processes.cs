@@ -244,10 +244,14 @@ internal sealed class Processes
         return needed > 0 ? pipeline.Verification.PerChunk - needed : int.MaxValue;
     }
 
-    private bool CanStart(int node, SimTime at) => !IsSchemaTooNew(node) && processTable.DiskOf(node).MigratedAt <= at
-        && !ProcessScheduler.IsHeldDown(node, at, spec.NodeFaults);
+    private bool CanStart(int node, SimTime at) => !IsSchemaTooNew(node) && !IsImageBroken(node, at)
+        && processTable.DiskOf(node).MigratedAt <= at && !ProcessScheduler.IsHeldDown(node, at, spec.NodeFaults);
 
     private bool IsSchemaTooNew(int node) => installations?.NextImageOf(node).Schema < processTable.DiskOf(node).Schema;
+
+    /// <remarks>A run's initial processes are already up.</remarks>
+    private bool IsImageBroken(int node, SimTime at) =>
+        at > SimTime.Zero && installations?.NextImageOf(node).FailsOn?.Contains(node) is true;
 
     private bool IsStartingUp(int node, SimTime at) =>
         startUps?.IsReady(node, installations!.NextImageOf(node), at) == false;
@@ -273,11 +277,12 @@ internal sealed class Processes
 
         bool isRestart = processTable.DiskOf(node).Persisted is not null;
         if (lost == DiskLoss.Everything) processTable.Wipe(node);
-        if (IsSchemaTooNew(node))
+        bool isBroken = IsImageBroken(node, now);
+        if (isBroken || IsSchemaTooNew(node))
         {
-            Report(now, node, new Notice.RefusedToStart(installations!.OnDisk(node)));
+            Report(now, node, new Notice.RefusedToStart(installations!.OnDisk(node)) { IsBroken = isBroken });
             startUps!.End(node);
-            operations!.OnRefusedToStart(now, node);
+            operations!.OnRefusedToStart(now, node, isBroken);
             return;
         }
 

@@ -32,6 +32,9 @@ internal abstract record Pace
     {
         private const long Million = 1_000_000;
 
+        /// <summary>Who would upgrade later than this never does; null for no deadline.</summary>
+        internal SimDuration? Deadline { get; init; }
+
         public override SimDuration? Everybody => null;
 
         public override SimDuration? After(ulong deciderKey, KeyedRandom.Purpose lots, KeyedRandom.Purpose delays)
@@ -40,7 +43,11 @@ internal abstract record Pace
             foreach (AdoptionClass adoption in Shares)
             {
                 if (lot < adoption.SharePerMillion)
-                    return new SimDuration(adoption.Delay.Value(delays.Draw(deciderKey)));
+                {
+                    SimDuration delay = new(adoption.Delay.Value(delays.Draw(deciderKey)));
+                    return delay > Deadline ? null : delay;
+                }
+
                 lot -= adoption.SharePerMillion;
             }
 

@@ -36,6 +36,13 @@ internal abstract record Wave(SimDuration Soak)
         public override int Until(WaveProgress progress) => progress.Role == Role ? progress.Count : progress.Next;
     }
 
+    /// <summary>The next node of one role.</summary>
+    public sealed record One(Role Role, SimDuration Soak) : Wave(Soak)
+    {
+        public override int Until(WaveProgress progress) =>
+            progress.Role == Role ? int.Min(progress.Next + 1, progress.Count) : progress.Next;
+    }
+
     /// <summary>All remaining nodes.</summary>
     public sealed record Rest(SimDuration Soak) : Wave(Soak)
     {

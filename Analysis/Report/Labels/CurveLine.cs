@@ -81,7 +81,7 @@ internal sealed record CurveLine(string Name, IReadOnlyList<(string Set, FactorL
         [
             .. result.Levels.Where(entry => entry.Level.Factor == axis && simulated.Contains(entry.Set))
                 .GroupBy(entry => NameOf(result, entry.Set, level => level.Factor != axis))
-                .Select(line => new CurveLine(line.Key, [.. line.OrderBy(entry => Harshness(entry.Level))])),
+                .Select(line => new CurveLine(line.Key, [.. line.OrderBy(entry => entry.Level.Harshness)])),
         ];
     }
 
@@ -107,12 +107,4 @@ internal sealed record CurveLine(string Name, IReadOnlyList<(string Set, FactorL
 
     private static FactorLevel SizeOf(CommitteeResult set) =>
         new(Strings.NodesOf(set.VariedRole), Invariant($"{set.Size}"), set.Size) { Kind = FactorKind.Size };
-
-    /// <summary>A sort key that grows as a level gets harder on the network. Null for a word such as <c>none</c> or
-    /// <c>unlimited</c>, which so comes first.</summary>
-    private static double? Harshness(FactorLevel level)
-    {
-        if (level.ForDisplay.Value is not { } value) return null;
-        return level.IsHigherMilder ? -Math.Abs(value) : Math.Abs(value);
-    }
 }

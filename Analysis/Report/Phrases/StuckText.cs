@@ -18,6 +18,7 @@ internal static class StuckText
         StuckCause.NoProgress => DescribeStart(node),
         StuckCause.Outdated => $" as image {node.Image} lacks the required version",
         StuckCause.SchemaTooNew => $" as the database schema is too new{DescribeStart(node)}",
+        StuckCause.BrokenImage => $" as {(node.Image is null ? "the image" : $"image {node.Image}")} fails to start",
         _ => $" as they exit {CrashText.DescribeCause((CrashCause)node.Cause)}",
     };
 

@@ -231,6 +231,8 @@ internal sealed class NodeEvents(RunSpec spec, Measurement run, RecordedTimeline
         TimelineEventKind.UnsupportedVersion =>
             new Step(StoryEventKind.Trouble, Invariant($"exit without support for version {entry.Value}")),
         TimelineEventKind.ChunkCrashed => new Step(StoryEventKind.Trouble, "crash on a bug", entry.Block),
+        TimelineEventKind.RefusedToStart when entry.Value > 0 =>
+            new Step(StoryEventKind.Trouble, $"fail to start image {spec.Upgrade!.Images[(int)entry.Value - 1].Name}"),
         TimelineEventKind.RefusedToStart =>
             new Step(StoryEventKind.Trouble, "cannot start, as the database schema is too new"),
         TimelineEventKind.ExecutionFork => new Step(StoryEventKind.Outcome, "exit on conflicting seals", entry.Block),
@@ -250,7 +252,10 @@ internal sealed class NodeEvents(RunSpec spec, Measurement run, RecordedTimeline
     private Step PlannedRestart(int node, int image, SimTime at, bool byWave)
     {
         Step step = new(StoryEventKind.Plan, RestartPredicate(image));
-        var wave = WaveNumbers.NumberOf(spec.Upgrade!.Rollouts, run.Divergence?.Waves ?? [], node, image, at);
+        WavePeriod? period =
+            WaveNumbers.FindPeriod(spec.Upgrade!.Rollouts, run.Divergence?.Waves ?? [], node, image, at);
+        if (period is not null && RestartInOrder(step, period.Rollout) is { } ordered) return ordered;
+        var wave = period is null ? null : WaveNumbers.NumberOf(spec.Upgrade.Rollouts, period);
         if (wave is (Number: 0, _, _)) return step with { Prefix = "Canaries: ", IsWave = true };
         if (byWave && wave is (_, Of: 1, IsApart: false)) return step with { Prefix = "Rollout: ", IsWave = true };
         // Waves are numbered if they are few. By wave, any number are, unless each role counts its own waves.
@@ -265,6 +270,17 @@ internal sealed class NodeEvents(RunSpec spec, Measurement run, RecordedTimeline
         if (spec.Nodes[node].Role is not (Role.Execution or Role.Verification)) return step;
         int activations = run.Upgrade?.Changes.Count(change => change.ActivatedAt <= at) ?? 0;
         return step with { Role = spec.Nodes[node].Role, Part = activations };
+    }
+
+    /// <summary>A restart in a rollout that goes one by one, or follows a named one; otherwise null.</summary>
+    private Step? RestartInOrder(Step step, int index)
+    {
+        Upgrades.Rollout rollout = spec.Upgrade!.Rollouts[index];
+        bool isOneByOne = rollout.Waves is [Upgrades.Wave.One, _, ..];
+        if (!isOneByOne && rollout is not { After: not null, Waves.Count: < 2 }) return null;
+        string after = rollout.After is { } awaited ? Invariant($", after rollout {awaited + 1}") : "";
+        string prefix = Invariant($"Rollout {index + 1}{after}{(isOneByOne ? ", one by one" : "")}: ");
+        return step with { Prefix = prefix, IsWave = true };
     }
 
     private string RestartPredicate(int image) => $"restart on image {spec.Upgrade!.Images[image].Name}";

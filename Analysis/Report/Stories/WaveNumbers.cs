@@ -9,17 +9,21 @@ namespace FlowSim.Analysis.Report;
 /// comes before or after them, count their own waves.</remarks>
 internal static class WaveNumbers
 {
-    /// <summary>The wave in which a node switches to an image: its number (from 1, or 0 for canaries), the count of
-    /// numbered waves, and whether its rollout counts them separately from the other rollouts.</summary>
-    /// <returns>Null outside a rollout.</returns>
-    public static (int Number, int Of, bool IsApart)? NumberOf(
+    /// <summary>The wave in which a node switches to an image; null outside a rollout.</summary>
+    public static WavePeriod? FindPeriod(
         IReadOnlyList<Rollout> rollouts, IEnumerable<WavePeriod> periods, int node, int image, SimTime at)
     {
         bool IsRunning(WavePeriod wave) => wave.From < at && (wave.Until is null || wave.Until >= at);
         bool RestartsNode(Rollout rollout) =>
             rollout.Restarts && rollout.Image == image && rollout.Nodes.Contains(node);
-        if (periods.LastOrDefault(wave => IsRunning(wave) && RestartsNode(rollouts[wave.Rollout])) is not { } period)
-            return null;
+        return periods.LastOrDefault(wave => IsRunning(wave) && RestartsNode(rollouts[wave.Rollout]));
+    }
+
+    /// <summary>A wave's number (from 1, or 0 for canaries), the count of numbered waves, and whether its rollout
+    /// counts them separately from the other rollouts.</summary>
+    /// <returns>Null if it is no wave of a timetable.</returns>
+    public static (int Number, int Of, bool IsApart)? NumberOf(IReadOnlyList<Rollout> rollouts, WavePeriod period)
+    {
         (Rollout rollout, int wave) = (rollouts[period.Rollout], period.Wave);
         if (rollout.Procedure is not null) return null;
         int canaryWaves = rollout.Waves.TakeWhile(candidate => candidate is Wave.Canaries).Count();
@@ -42,6 +46,7 @@ internal static class WaveNumbers
     /// for it, or its nodes go one by one.</summary>
     private static bool CountsOwnWaves(IReadOnlyList<Rollout> rollouts, int index) => rollouts[index].AwaitsPrevious
         || rollouts.ElementAtOrDefault(index + 1) is { AwaitsPrevious: true }
+        || rollouts[index] is { After: not null } or { Waves: [Wave.One, _, ..] }
         || (rollouts[index].Waves.Count > 1 && rollouts[index].Waves.All(wave => wave is Wave.Canaries));
 
     /// <summary>Restarts around an upgrade height, such as the verifiers', are no wave of the timetable.</summary>

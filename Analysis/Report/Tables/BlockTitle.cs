@@ -38,9 +38,7 @@ internal static class BlockTitle
     /// <summary>The period, after a space; empty if the runs have only one.</summary>
     public static string PeriodSuffix(ScenarioResult result, string metric, string condition)
     {
-        if (PeriodMetrics.Find(metric) is { } periodMetric)
-            return SamplePeriods.AreWholeRuns(result) ? " over the whole run"
-                : $" {PeriodMetrics.PeriodPhrase(periodMetric.Period)}";
+        if (result.DescribePeriodOf(metric) is { } period) return $" {period}";
         return MetricCatalogue.Named(metric).IsWindowMetric ? "" : PeriodText.Over(result, metric, condition);
     }
 

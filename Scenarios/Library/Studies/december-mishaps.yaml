@@ -24,13 +24,21 @@ x-plan: &plan
     rollouts:
       - { image: new, of: { operator: foundation }, from: 10s, restart: false }
       - { image: new, of: { role: execution, except: [execution-001] }, from: 10s, restart: false }
-      - { image: new, of: { operator: foundation, role: verification }, from: 1m, not-before-height: 3075 }
-      - { image: new, of: { operator: foundation, role: access }, from: 1m, after-previous: true, max-offline: 1% }
+      - name: verifiers
+        image: new
+        of: { operator: foundation, role: verification }
+        from: 1m
+        not-before-height: 3075
+      - image: new
+        of: { operator: foundation, role: access }
+        after: verifiers
+        one-by-one: {}
+        wait-for: caught-up
       - image: new
         of: { operator: foundation, role: collection }
         from: 1m
         not-before-height: 3900
-        waves: [ &one { canaries: 1, soak: 30s }, *one, *one, *one, *one, *one, { rest: true } ]
+        one-by-one: { pause: 30s }
       - image: new
         of: { nodes: [verification-005, verification-006, access-004] }
         from: 1m
@@ -56,6 +64,14 @@ scenarios:
           images: [ *old, *new, { name: old-code, version: 0.52.0-rc.2 } ]
           releases: []
           mistakes: [ { <<: *return, image: old-code, of: { role: execution } } ]
+
+  - <<: *plan
+    name: no-start
+    question: On how many execution nodes may the new image fail to start?
+    seeds: 1..2
+    sets:
+      - { name: on-two, upgrade.images.new.fails-to-start: { role: execution, count: 2 } }
+      - { name: on-three, upgrade.images.new.fails-to-start: { role: execution, count: 3 } }
 
   - <<: *plan
     name: cancel

@@ -170,7 +170,7 @@ internal static class Evaluator
             AssumedValues =
                 AssumedValues.In(runsByCondition.SelectMany(variant => variant.Completed, (_, run) => run.Run)),
             IsScaledDown = scenario.IsScaledDown,
-            Levels = SimulatedLevels.List(scenario),
+            Levels = SimulatedLevels.List(scenario, [.. runsByCondition.Skip(1).Select(variant => variant.Scenario)]),
             NameParts = SweepFactors.NamePartsIn(scenario),
             PlannedSubject = scenario.Subject?.Value,
             IsUpgradeStudy = scenario.IsStudy,

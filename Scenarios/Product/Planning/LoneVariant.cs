@@ -21,7 +21,7 @@ internal static class LoneVariant
         YamlMapping written = scenario.Expansion
             ?? ScriptLength.WithDurationKey(LoneScenario.Read(file, scenario), scenario);
         // Some variants yield to the scenario's own keys (below), and others override them (above).
-        (IReadOnlyList<ModelVariant> below, IReadOnlyList<ModelVariant> above) = scenario.VariantLayers;
+        (IReadOnlyList<ModelVariant> below, IReadOnlyList<ModelVariant> above) = LayersOf(scenario);
         YamlMapping[] layers = [.. below.Select(variant => variant.Model), written,
             .. above.Select(variant => variant.Model)];
         foreach (Field field in ModelFormat.Assumable.Append(OverrideLayer.Upgrade))
@@ -40,12 +40,19 @@ internal static class LoneVariant
             written = written.With("sets", Entries(written.Find("sets"))
                 .Select(set => set.With(Overrides.OverriddenByVariants(SetFormat.Section.Read(set), above).Keys)));
         if (scenario.Variant is not null) written = WithLists(written, scenario);
+        if (Entries(written.Find("sets")).Any(set => ConditionValues.In(set).Any()))
+            written = written.With("sets", Entries(written.Find("sets")).Select(ConditionValues.Without));
         return written.With("name", NameOf(scenario)).With("conditions", null).With("challenge", null)
             // The default warm-up depends on the faults of all conditions.
             .With("warmup-views", scenario.WarmupViews)
             .With("expect", keepsExpectations ? ExpectationsThatApply(written, scenario) : [])
             .With("limits", LimitsThatApply(written, scenario));
     }
+
+    /// <summary>A scenario's variants, without what the expansion of its study has from them already.</summary>
+    public static (IReadOnlyList<ModelVariant> Below, IReadOnlyList<ModelVariant> Above) LayersOf(Scenario scenario) =>
+        scenario.Expansion is null ? scenario.VariantLayers
+            : (scenario.VariantLayers.Below, StudyOverlay.Without(scenario.VariantLayers.Above));
 
     /// <summary>A valid name for the scenario: <c>study@early</c> becomes <c>study-early</c>.</summary>
     public static string NameOf(Scenario scenario) => scenario.Variant is null ? scenario.Name

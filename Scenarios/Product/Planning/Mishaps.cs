@@ -43,6 +43,8 @@ internal static class Mishaps
         { MayHappenBy = (spec, end) => IsDue(EventScreen.OfRestores, spec, end) },
         UpgradeRule(Mishap.Bugs, upgrade => upgrade.Images.Any(image => image.Bugs is not []),
             upgrade => upgrade with { Images = [.. upgrade.Images.Select(image => image with { Bugs = [] })] }),
+        UpgradeRule(Mishap.Bugs, upgrade => upgrade.Images.Any(image => image.FailsOn is not null),
+            upgrade => upgrade with { Images = [.. upgrade.Images.Select(image => image with { FailsOn = null })] }),
         // A rollout that no node follows is intended, as a control that does not upgrade.
         RolloutRule(Mishap.OutdatedNodes, rollout => rollout.NeverPerMillion is > 0 and < AllPerMillion,
             rollout => rollout with { NeverPerMillion = 0 }),
@@ -113,13 +115,22 @@ internal static class Mishaps
     private static UpgradeSpec FollowPeers(RunSpec spec, Dictionary<int, int> peers)
     {
         UpgradeSpec upgrade = spec.Upgrade!;
+        List<int> kept = [.. Enumerable.Range(0, upgrade.Rollouts.Count)
+            .Where(index => !Follow(upgrade.Rollouts[index].Nodes).Members.IsEmpty)];
         return upgrade with
         {
             Initial = [.. upgrade.Initial.Select((_, node) => upgrade.Initial[peers.GetValueOrDefault(node, node)])],
-            Rollouts = [.. upgrade.Rollouts.Select(rollout => rollout with { Nodes = Follow(rollout.Nodes) })
-                .Where(rollout => !rollout.Nodes.Members.IsEmpty)],
+            Rollouts = [.. kept.Select(index => upgrade.Rollouts[index])
+                .Select(rollout => rollout with { Nodes = Follow(rollout.Nodes), After = AwaitedBy(rollout) })],
             Acts = [.. upgrade.Acts.Select(act => act with { Nodes = Follow(act.Nodes) })],
         };
+
+        // Who waited for a rollout that has no node left waits for what that one did.
+        int? AwaitedBy(Rollout rollout)
+        {
+            if (rollout.After is not { } awaited) return null;
+            return kept.Contains(awaited) ? kept.IndexOf(awaited) : AwaitedBy(upgrade.Rollouts[awaited]);
+        }
 
         NodeSet Follow(NodeSet nodes) => new(spec.Nodes.Count, Enumerable.Range(0, spec.Nodes.Count)
             .Where(node => nodes.Contains(peers.GetValueOrDefault(node, node))));

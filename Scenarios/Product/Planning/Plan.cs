@@ -140,6 +140,7 @@ public static class Plan
             Outages = resolved.Outages,
             Liars = resolved.Liars,
             LiveChanges = resolved.LiveChanges,
+            RequestedPeriods = scenario.RequestedPeriods,
         }, scenario, set));
 
     /// <summary>A set's stop condition. With a last height in the divergence window, the run also awaits that

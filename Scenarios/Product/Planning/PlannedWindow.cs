@@ -72,14 +72,15 @@ internal static class PlannedWindow
     /// <summary>When the last of the included rollouts ends.</summary>
     public static SimTime EndOfRollouts(PlannedRun run, Func<Rollout, bool> isIncluded)
     {
-        SimTime lastEnd = SimTime.Zero, previousSoakEnd = SimTime.Zero;
+        SimTime lastEnd = SimTime.Zero;
+        List<SimTime> soakEnds = [];
         foreach (Rollout rollout in run.Spec.Upgrade?.Rollouts ?? [])
         {
             SimTime from = SimTime.Max(rollout.From, LatestTimeOf(rollout.NotBefore?.Value ?? 0, run));
-            if (rollout.AwaitsPrevious) from = SimTime.Max(from, previousSoakEnd);
+            if (rollout.AwaitedFrom(soakEnds.Count) is { } awaited) from = SimTime.Max(from, soakEnds[awaited]);
             SimTime end = from + LengthWithWaits(rollout, run.Spec);
             if (isIncluded(rollout)) lastEnd = SimTime.Max(lastEnd, end);
-            previousSoakEnd = end + (rollout.Waves is [.., var wave] ? wave.Soak : SimDuration.Zero);
+            soakEnds.Add(end + (rollout.Waves is [.., var wave] ? wave.Soak : SimDuration.Zero));
         }
 
         return lastEnd;
@@ -109,7 +110,8 @@ internal static class PlannedWindow
 
         static IEnumerable<Window> ListChanges(PlannedRun run, UpgradeSpec upgrade) =>
         [
-            .. upgrade.Rollouts.Select(rollout => new Window(rollout.From, rollout.From + LengthOf(rollout, run.Spec))),
+            .. upgrade.Rollouts.Select(rollout => rollout.After is not null ? PeriodOfFollower(rollout, run)
+                : new Window(rollout.From, rollout.From + LengthOf(rollout, run.Spec))),
             .. upgrade.Acts.Where(act => act is OperatorAct.Swap or OperatorAct.Stage).Select(act => act.At)
                 .Concat(upgrade.Strategy.Spork is { } spork ? [spork.At] : [])
                 .Concat(Activations(run).Where(_ => upgrade.Releases.Count > 0)
@@ -164,6 +166,7 @@ internal static class PlannedWindow
                 ? LengthWithWaits(rollout, spec)
                 : LengthOf(rollout, spec) + LoadTimeOf(rollout.Nodes);
             yield return new Window(rollout.From - rollout.Lead, rollout.From + length);
+            if (rollout.After is not null) yield return PeriodOfFollower(rollout, run);
             if (rollout is { Procedure: not null, NotBefore.Value: var height })
                 yield return new Window(rollout.From, LatestTimeOf(height, run) + LengthOf(rollout, spec));
         }
@@ -227,6 +230,10 @@ internal static class PlannedWindow
             return hasNewDisk ? newDiskLoadTime : loadTime;
         }
     }
+
+    /// <summary>The period of a rollout that comes <c>after</c> another, including its wait.</summary>
+    private static Window PeriodOfFollower(Rollout rollout, PlannedRun run) =>
+        new(rollout.From, EndOfRollouts(run, other => ReferenceEquals(other, rollout)));
 
     /// <summary>When late operators are planned to return.</summary>
     public static SimTime ReturnOf(Upgrades.Lateness late, PlannedRun run)

@@ -85,14 +85,19 @@ internal sealed class ResolvedUpgrade(
         return spec;
     }
 
-    /// <summary>The images, with the nodes of their bugs. Bugs with the same name draw the same nodes.</summary>
+    /// <summary>The images, with the nodes of their bugs and failed starts. Bugs with the same name draw the same
+    /// nodes.</summary>
     private IReadOnlyList<Image> ResolveImages()
     {
-        bool selectsNodes =
-            written.WrittenImages.SelectMany(image => image.Bugs).Any(bug => bug.Conditions?.Selector is not null);
+        bool selectsNodes = written.WrittenImages.Any(image =>
+            image.StartFailure is not null || image.Bugs.Any(bug => bug.Conditions?.Selector is not null));
         if (!selectsNodes) return written.Images;
-        return [.. written.Images.Zip(written.WrittenImages,
-            (image, writtenImage) => image with { Bugs = [.. image.Bugs.Zip(writtenImage.Bugs, ResolveBug)] })];
+        return [.. written.Images.Zip(written.WrittenImages, (image, writtenImage) => image with
+        {
+            Bugs = [.. image.Bugs.Zip(writtenImage.Bugs, ResolveBug)],
+            FailsOn = writtenImage.StartFailure is { } failure ? Choose(failure.Nodes, $"failed start {image.Name}")
+                : null,
+        })];
     }
 
     private Bug ResolveBug(Bug bug, WrittenBug writtenBug)
@@ -126,12 +131,22 @@ internal sealed class ResolvedUpgrade(
             Procedure = entry.Plan.Procedure is { } procedure
                 ? OwnProcedureFormat.WithOwnSettings(procedure, written.ProcedureSettings) : null,
         })];
-        var chosen = new RandomPicks(picks, (a, b) => RolloutRules.Collide(rollouts[a], rollouts[b]))
+        var chosen = new RandomPicks(picks, (a, b) => RolloutRules.Collide(rollouts, a, b))
             .Assign(entry =>
                 written.Rollouts[entry].Nodes!.At.Error("too few of these nodes are available: overlapping "
                 + "rollouts give the others a different image; select fewer nodes, or start after the other rollouts"));
-        return [.. rollouts.Select((rollout, entry) => rollout with { Nodes = SetOf(chosen[entry]) })];
+        return [.. rollouts.Select((rollout, entry) =>
+            WithNodes(rollout, SetOf(chosen[entry]), written.Rollouts[entry].OneByOnePause))];
     }
+
+    /// <param name="pause">The pause after each node, if they go one by one.</param>
+    private Rollout WithNodes(Rollout rollout, NodeSet members, SimDuration? pause) => rollout with
+    {
+        Nodes = members,
+        Waves = pause is not { } soak ? rollout.Waves
+            : [.. members.Members.ToArray().Select(node => nodes[node].Role).Order()
+                .Select(role => new Wave.One(role, soak))],
+    };
 
     private OperatorAct[] ResolveActs()
     {

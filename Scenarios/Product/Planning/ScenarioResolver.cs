@@ -41,8 +41,13 @@ internal sealed class ScenarioResolver(SourceFiles files, int format)
             written = OrderingExpansion.Expand(written) with { Seeds = written.Seeds };
         ScenarioVariants variants = new(written, profile) { Files = files };
         (IReadOnlyList<ModelVariant> below, IReadOnlyList<ModelVariant> above) = variants.LayersOf(variantName);
+        IReadOnlyList<ModelVariant> writtenAbove = above;
         if (written.Study is not null)
+        {
             written = StudyExpansion.Expand(written, profile, files, above) with { Seeds = written.Seeds };
+            above = StudyOverlay.Without(above);
+        }
+
         // The sets as the user wrote them. In a study, each arm has its set, under the arm's name.
         IReadOnlyList<WrittenSet> writtenSets = written.Expanded is { Source: { } source, Arms: var arms }
             ? [.. source.Sets.Zip(arms, (set, arm) => set with { Name = arm.Set })]
@@ -84,7 +89,7 @@ internal sealed class ScenarioResolver(SourceFiles files, int format)
             AmbiguityWarnings = unexpanded.CommaNotes,
             Inputs = new WrittenInputs(unexpanded, written.Expanded?.Source?.Sets ?? unexpanded.Sets,
                 usesPlacement: resolver.NodeList?.Nodes.Any(node => node.Region is null) ?? true),
-            VariantLayers = (below, above),
+            VariantLayers = (below, writtenAbove),
             Network = population.Network,
             RegionsAt = population.RegionsAt,
             OverrideTexts = layers.OverrideTexts,

@@ -146,8 +146,14 @@ internal sealed class ScenarioVariants(WrittenScenario scenario, Profile profile
     {
         if (input.WhyNotSweepable is { } why) throw value.At.Error($"a variant cannot set '{input.Path}'; {why}");
         YamlMapping keys = input.PutInScenario(Yaml.Mapping(), value);
+        ConditionValues.RejectInVariant(keys);
         VariantFormat.Section.Check(keys);
-        if (scenario.Study is not null) StudyConflicts.ValidateInCondition(keys);
+        if (scenario.Study is not null)
+        {
+            StudyConflicts.ValidateInCondition(keys);
+            StudyOverlay.Validate(keys, StudyConflicts.ExplainFixedEvents(scenario.Source!));
+        }
+
         // A study is planned again with an input that its schedule depends on.
         return StudyInputs.CreateVariant(value.Text, keys) with { IsInput = input.Entry is null };
     }

@@ -44,7 +44,7 @@ internal sealed class ScheduleVerdictTime(PlannedRun run)
     /// <summary>Whether a run has a bound on its schedule, and an image or a live change sets its parameters.</summary>
     public static bool IsNeeded(PlannedRun run) => run.HasSchedule
         && (run.Spec.ImageParameters.Count > 0 || run.Spec.LiveChanges.Any(change => change.ChangesCruiseControl))
-        && run.Scenario.BoundedMetrics.Any(metric => metric == HealthObserver.Symptoms
+        && run.Scenario.BoundedMetrics.Any(metric => RequestedPeriods.WholeRunOf(metric.Name) == HealthObserver.Symptoms
             || ScheduleDrift.IsDriftMetric(metric.Name));
 
     /// <summary>The time at which the drift can be judged: after the last change and the catching up, and then a quiet

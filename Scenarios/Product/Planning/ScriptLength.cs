@@ -46,10 +46,11 @@ internal static class ScriptLength
         end = RoundedUp(SimTime.Max(end, written.DivergenceWindow?.ObservedUntil ?? end));
         SimTime settled = end + runs.Max(EstimateSettling);
         SimDuration length = SimTime.Max(settled, RoundedUp(scheduleJudgedAt)) - SimTime.Zero;
+        SimDuration timeToJudge = SimTime.Zero + length - end;
+        length = SimDuration.Max(length, PeriodRules.FindNeededLength(written));
         RunLength duration = new(Epochs: null, Views: null, length);
         if (!OldPlanning.EndsAtEstimate)
         {
-            SimDuration timeToJudge = SimTime.Zero + length - end;
             duration = duration with
             {
                 Earliest = runs.All(run => EndsWithSteps(run, end)) ? EarliestEnd(runs, written) : length,
@@ -119,7 +120,9 @@ internal static class ScriptLength
         if (criteria.Decides.Count == 0 && run.Spec.MayChangeSpeed) return true;
         return run.Scenario.NamedMetrics.Any(metric => criteria.RanksByPeriod(metric.Name)
             || metric.Name is RunPeriods.RecoveryLength
-            || PeriodMetrics.Find(metric.Name) is { Period: Period.Recovery or Period.After or Period.Worst });
+            || PeriodMetrics.Find(metric.Name) is { Period: Period.Recovery or Period.After or Period.Worst }
+            || (RequestedPeriods.Contains(metric.Name)
+                && MetricPeriod.Of(metric.Name)?.Named is not (null or Period.Before or Period.During)));
     }
 
     /// <summary>Whether a run in which all went well has nothing more to show after its steps. Otherwise what it shows

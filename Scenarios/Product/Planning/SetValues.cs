@@ -24,7 +24,8 @@ internal static class SetValues
         // The profile layers lack 'state' and the study, and hold a study's expanded 'upgrade', so take these three
         // keys as written.
         YamlMapping inherited = ((string[])["upgrade", "state", StudyFormat.Key.Key])
-            .Aggregate(layers.Inherited, (keys, key) => keys.With(key, source.Find(key)));
+            .Aggregate(layers.Inherited, (keys, key) => keys.With(key, source.Find(key)))
+            .With(OverrideLayer.EntryEdits(source));
         if (sets.Count > MaxSets)
         {
             IReadOnlyList<YamlEntry> firstLevels = sets.FirstOrDefault(set => set.Levels.Count > 0)?.Levels ?? [];
@@ -71,6 +72,7 @@ internal static class SetValues
     {
         if (OverrideLayer.EntryField(path) is not null && InputList.FindByName(path) is { Entry: { } key } input)
             return ValueInListEntry(keys, input, key);
+        if (ConditionValues.IsPath(path)) return keys.Find(path) is { } value ? FlowText.Format(value) : null;
         string[] steps = path.Split('.');
         // A path such as outages.every, in a set without outages.
         bool isFaultKey = steps[0] is "faults" or "liars" or "outages";

@@ -11,20 +11,57 @@ namespace FlowSim.Scenarios.Planning;
 internal static class SimulatedLevels
 {
     /// <summary>Each set's level of each swept factor.</summary>
-    public static (string Set, FactorLevel Level)[] List(Scenario scenario)
+    /// <param name="conditions">The scenario under each of its conditions.</param>
+    public static (string Set, FactorLevel Level)[] List(Scenario scenario, params IReadOnlyList<Scenario> conditions)
     {
         (string Set, FactorLevel Level)[] levels = [.. WrittenLevels(scenario)];
         ILookup<string, ParameterSet> sets = scenario.Sets.ToLookup(set => set.Name);
         HashSet<string> periodFactors = [.. levels.Select(entry => entry.Level).Distinct()
             .GroupBy(level => level.Factor)
             .Where(HasDistinctLengths).Select(factor => factor.Key)];
-        return [.. levels.Select(
-            entry => (entry.Set, entry.Level with { Simulated = AsSimulated(entry.Set, entry.Level) }))];
+        Dictionary<string, string[]?> reached = levels.Select(entry => entry.Level.Factor).Distinct()
+            .ToDictionary(factor => factor, factor => ConditionsReachedBy(factor, scenario));
+        return [.. levels.Select(entry => (entry.Set, entry.Level with
+        {
+            Simulated = AsSimulated(entry.Set, entry.Level),
+            OnlyIn = reached[entry.Level.Factor],
+        }))];
 
-        FactorLevel? AsSimulated(string set, FactorLevel level) =>
-            periodFactors.Contains(level.Factor) ? AsLength(level)
+        FactorLevel? AsSimulated(string set, FactorLevel level)
+        {
+            if (periodFactors.Contains(level.Factor)) return AsLength(level);
+            return ConditionValues.IsPath(level.Factor) ? AsNodesInConditions([scenario, .. conditions], set, level)
                 : AsNodes(scenario, sets[set].FirstOrDefault(), level);
+        }
     }
+
+    /// <summary>The names of the conditions inside which a factor varies; null for any other factor.</summary>
+    private static string[]? ConditionsReachedBy(string factor, Scenario scenario)
+    {
+        string[] names = [.. (scenario.Inputs?.Text.Conditions ?? [])
+            .Where(condition => ConditionValues.Reaches(factor, condition)).Select(condition => condition.Name.Text)];
+        return names is [] ? null : names;
+    }
+
+    /// <summary>A share as whole nodes, if these are as many in every condition; otherwise null.</summary>
+    private static FactorLevel? AsNodesInConditions(Scenario[] conditions, string set, FactorLevel level)
+    {
+        if (!IsLevelOfKey(level, "share")) return null;
+        NodeShare?[] shares =
+        [
+            .. from condition in conditions
+               from planned in condition.Sets.Where(candidate => candidate.Name == set)
+               let effective = condition.WithSet(planned)
+               from selector in Selectors.AllIn(effective)
+               where selector.At == planned.Written?.Environment.Find(level.Factor)?.At
+               let isByzantine = effective.Liars.Any(liar => liar.Selector == selector)
+               select NodeSelection.ShareOf(selector, effective, isByzantine),
+        ];
+        return shares.Distinct().ToArray() is [{ } nodes] ? WithNodes(level, nodes) : null;
+    }
+
+    private static FactorLevel WithNodes(FactorLevel level, NodeShare nodes) =>
+        level with { Text = nodes.Percent, Value = nodes.Value, IsPercent = true, Nodes = nodes };
 
     /// <summary>The labels of a map's shares that whole nodes cannot give.</summary>
     public static MapLabels List(Scenario scenario, WrittenMap map) => new(
@@ -90,7 +127,7 @@ internal static class SimulatedLevels
             Text = FormattableString.Invariant($"{seconds:0.#########}s"),
             Value = seconds,
             IsDuration = true,
-            Label = InputList.FindByName(level.Factor)!.Entry!.LengthLabel,
+            Label = InputList.FindByName(level.Factor)!.Entry?.LengthLabel ?? "Length",
         };
     }
 
@@ -105,7 +142,7 @@ internal static class SimulatedLevels
         // The selector of the Byzantine nodes themselves draws only among the consensus committee.
         bool isByzantine = key?.Root == OverrideLayer.Liars && key.Steps[1].Field == key.Kind;
         if (NodeSelection.ShareOf(selector, scenario.WithSet(set), isByzantine) is not { } nodes) return null;
-        return level with { Text = nodes.Percent, Value = nodes.Value, IsPercent = true, Nodes = nodes };
+        return WithNodes(level, nodes);
     }
 
     /// <summary>The swept selector, which has the position of its level; null if its candidates are unknown.</summary>

@@ -23,6 +23,7 @@ internal static class PeriodJson
         Settling: (Settling)row[2].GetByte(),
         Values: [.. row[3].EnumerateArray().Select(ReadValue)])
     {
+        MetricsWithOwnWorst = RequestedPeriods.WithOwnWorst,
         AfterFrom = ReadTime(row[4]),
         SuggestedEnd = ReadTime(row[5]),
         PackedCurves = row[6].ValueKind is JsonValueKind.Null ? null : row[6].GetBytesFromBase64(),

@@ -39,6 +39,9 @@ internal static partial class Applies
             || (use.Run.HasLocalScripts && ReachesRole(use, Role.Access)) || use.Spec.Upgrade!.CountsCriticalChunks
             || (use.BelongsToStudy && use.Run.Study is not { Change.Bug.IsInBothImages: false }));
 
+    public static RunCondition WithFailedStarts => SelfEvident("one of these nodes may restart with the image",
+        "none of these nodes gets that image", "roll it out to them", MayFailToStart);
+
     public static RunCondition WithVersionControl => new(
         "an access node with the image executes scripts, or has 'stop-control-enabled'",
         "no access node with that image heeds version boundaries",
@@ -68,6 +71,11 @@ internal static partial class Applies
     public static RunCondition WithDowntimeOf(Role role) => SelfEvident("operators may restart a node of this role",
         "no node of that role has an ordinary restart: a fault has its own length, and an outdated node its "
         + "'swap-delay'", "change one of those, or add a rollout", use => use.Run.Operations.MayTakeDowntime(role));
+
+    private static bool MayFailToStart(KeyUse use) => use.Run.Operations.AreDecidedDuringRun
+        || use.Spec.Upgrade!.Images[use.Image!.Value].FailsOn is not { } nodes
+        || use.Run.Scenario.Upgrade!.Initial.Count > 0
+        || PlannedOperations.PossibleImages(use.Spec.Upgrade, nodes.Contains).Contains(use.Image.Value);
 
     /// <summary>The condition of a processing time that an image overrides. If the value is a factor, there must also
     /// be a time above zero to multiply.</summary>

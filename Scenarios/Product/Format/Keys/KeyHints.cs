@@ -42,6 +42,12 @@ internal static class KeyHints
             return "vary 'faults.slow-link.extra' for all links, or 'network.extra-rtt.REGION' for one region";
         if (key is "offline" or "offline-share" or "offline-nodes")
             return "vary 'faults.crash.share' or 'faults.crash.count'";
+        if (key is "liars.share" or "faults.share" or "liars.count" or "faults.count")
+            return $"name the kind, as in 'faults.crash.{key.Split('.')[1]}', or for the entries that conditions add, "
+                + $"write '{ConditionValues.Prefix}{key.Split('.')[1]}'";
+        if (key.StartsWith(ConditionValues.Prefix, StringComparison.Ordinal))
+            return $"after '{ConditionValues.Prefix}' comes a key of the faults or liars that conditions add, as in "
+                + $"'{ConditionValues.Prefix}share'; any other input is varied under all conditions by its own name";
         if (InputList.WhyShared(key) is { } reason) return reason;
 
         // The path may lead into a list, or into an input that cannot vary.
@@ -139,14 +145,29 @@ internal static class KeyHints
     /// <summary>The hint for an empty section whose keys all have defaults.</summary>
     public static string? ForEmptySection(YamlNode node) => node.IsEmpty ? "write {} for the defaults" : null;
 
-    public static string? InStudy(YamlEntry entry) => entry.Key.Text is CrashEvery
-        ? $"write 'restarts: {{ every: {IntervalOf(entry)} }}' directly under 'upgrade-study'"
-        : null;
+    public static string? InStudy(YamlEntry entry) => entry.Key.Text switch
+    {
+        CrashEvery => $"write 'restarts: {{ every: {IntervalOf(entry)} }}' directly under 'upgrade-study'",
+        "flips" => "write it beside 'upgrade-study', as 'upgrade.strategy.flips'",
+        "habits" => "write it beside 'upgrade-study', as 'upgrade.rollouts.habits'",
+        "mistakes" => "write it beside 'upgrade-study', as 'upgrade.mistakes'",
+        _ => null,
+    };
 
     public static string? InUpgrade(YamlEntry entry) => entry.Key.Text switch
     {
         "restarts" => $"for random restarts write '{CrashEvery}: {IntervalOf(entry)}' under 'operators'",
         "restores" => "write it under 'operators'",
+        "habits" => "write it in an entry of 'rollouts', or beside an 'upgrade-study' as 'upgrade.rollouts.habits'",
+        _ => null,
+    };
+
+    public const string OneByOneInScript = "to restart one node at a time, write 'one-by-one: { pause: 30s }'";
+
+    public static string? InRollout(YamlEntry entry) => entry.Key.Text switch
+    {
+        "pause" or "one-at-a-time" => OneByOneInScript,
+        "soak" => $"write it in an entry of 'waves'; {OneByOneInScript}",
         _ => null,
     };
 

@@ -71,6 +71,7 @@ internal static class VariantFormat
 
     private static ModelVariant Build(SectionReader reader)
     {
+        ConditionValues.RejectInVariant(reader.Written);
         YamlMapping keys = reader.Only(MergedKeys).With(OverrideLayer.EntryEdits(reader.Written));
         Section.Check(keys);
         if (KeyPath.Values(keys, "parameters.flags").FirstOrDefault() is { } flagsLine)

@@ -61,6 +61,10 @@ internal sealed record WrittenScenario(
     /// <summary>The <c>upgrade-study</c>; null if absent or already expanded.</summary>
     internal WrittenStudy? Study { get; init; }
 
+    /// <summary>Whether the file writes <c>upgrade</c> keys directly beside the study. Unlike <see cref="Source"/>, it
+    /// stays the same under a varied input.</summary>
+    internal bool HasOwnOverlay { get; init; }
+
     /// <summary>The conditions and assumption variants that override the study.</summary>
     internal IEnumerable<ModelVariant> StudyOverrides =>
         Conditions.Concat(Assumed.SelectMany(assumption => assumption.Instead))

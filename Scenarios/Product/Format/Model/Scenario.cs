@@ -356,6 +356,15 @@ public sealed record Scenario
     internal IEnumerable<MetricDefinition> NamedMetrics => Criteria.Decides.Select(MetricCatalogue.Named)
         .Concat(BoundedMetrics).Concat(Map is null ? [] : [Map.Map.Outcome.Metric]);
 
+    /// <summary>The metrics in periods that runs measure only because this scenario names them.</summary>
+    internal string[] RequestedPeriods =>
+    [
+        .. Bounds.Concat(Map is null ? [] : [Map.Map.Outcome])
+            .Concat((Grid?.Grid.Scoreboard ?? []).SelectMany(criterion => criterion.All, (_, met) => met.Outcome))
+            .SelectMany(limit => limit.ListNeededMetrics(), (_, metric) => metric.Name).Union(Criteria.Decides)
+            .Where(Analysis.Metrics.RequestedPeriods.Contains).Order(StringComparer.Ordinal),
+    ];
+
     /// <summary>The bounds of <c>expect</c> and <c>limits</c>.</summary>
     internal IEnumerable<Limit> Bounds =>
         Expectations.Select(expectation => expectation.Limit).Concat(Limits.Select(limit => limit.Limit));

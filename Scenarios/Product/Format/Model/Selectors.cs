@@ -7,7 +7,7 @@ namespace FlowSim.Scenarios.Format;
 internal static class Selectors
 {
     public static IEnumerable<WrittenSelector> AllIn(Scenario scenario) => OfOperatorSteps(scenario.Upgrade)
-        .Concat(OfBugs(scenario.Upgrade)).Concat(OutsideUpgrade(scenario));
+        .Concat(OfImages(scenario.Upgrade)).Concat(OutsideUpgrade(scenario));
 
     /// <summary>The selectors of what operators do in an upgrade.</summary>
     public static IEnumerable<WrittenSelector> OfOperatorSteps(WrittenUpgrade? upgrade) => upgrade is null ? []
@@ -28,8 +28,9 @@ internal static class Selectors
     private static bool IsGroup(YamlScalar name, Scenario scenario) =>
         AllIn(scenario).Any(selector => selector.Group is { } group && Suggestions.IsSame(group.Text, name.Text));
 
-    private static IEnumerable<WrittenSelector> OfBugs(WrittenUpgrade? upgrade) =>
-        NonNull(upgrade?.WrittenImages.SelectMany(image => image.Bugs).Select(bug => bug.Conditions?.Selector) ?? []);
+    private static IEnumerable<WrittenSelector> OfImages(WrittenUpgrade? upgrade) =>
+        NonNull((upgrade?.WrittenImages ?? []).SelectMany(image =>
+            image.Bugs.Select(bug => bug.Conditions?.Selector).Append(image.StartFailure?.Nodes)));
 
     private static IEnumerable<WrittenSelector> OutsideUpgrade(Scenario scenario) => NonNull(
     [

@@ -37,7 +37,8 @@ internal sealed record WrittenStudy(
     /// </summary>
     public bool OldImageStopsLate { get; init; }
 
-    /// <summary>Under <c>beacon-flag</c>, when the new rules apply.</summary>
+    /// <summary>Under <c>beacon-flag</c>, when the new rules apply unless a <see cref="StudyOverlay"/> says.
+    /// </summary>
     public Upgrades.FlagFlip Flips { get; init; }
 
     /// <summary>Whether time may be compressed everywhere but around the verifiers' restarts.</summary>

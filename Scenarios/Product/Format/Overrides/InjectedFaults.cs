@@ -14,13 +14,14 @@ internal sealed record InjectedFaults(
     /// <summary>Whether a scenario's, variant's or set's keys override the faults, Byzantine nodes or
     /// outages.</summary>
     public static bool AreOverriddenIn(YamlMapping layer) => OverrideLayer.EnvironmentIn(layer).Entries
-        .Any(entry => entry.Key.Text.Split('.')[0] is "faults" or "liars" or "outages");
+        .Any(entry => entry.Key.Text.Split('.')[0] is "faults" or "liars" or "outages" or "conditions");
 
     /// <param name="set">Null for the sets that override none.</param>
     /// <param name="variants">In ascending precedence.</param>
     public static InjectedFaults Of(
         WrittenScenario scenario, Profile profile, WrittenSet? set, IReadOnlyList<ModelVariant> variants)
     {
+        if (set is not null) ConditionValues.RejectUnused(scenario, set);
         YamlMapping lists = MergedLists(scenario, set, variants);
         YamlNode? outages = MergedOutages(profile,
             [scenario.Source, .. variants.Select(variant => variant.Model), set?.Environment]);
@@ -83,7 +84,8 @@ internal sealed record InjectedFaults(
         {
             IEnumerable<YamlMapping> entries =
                 new ListEdits(set, variants).EditedList(list, scenario)?.ItemsOrSelf.OfType<YamlMapping>() ?? [];
-            foreach (ModelVariant variant in variants) entries = variant.ApplyTo(list.Key, entries);
+            foreach (ModelVariant variant in variants)
+                entries = ConditionValues.ApplyTo(variant, scenario, set).ApplyTo(list.Key, entries);
             lists = lists.With(list.Key, entries);
         }
 

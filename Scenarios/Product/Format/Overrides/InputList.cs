@@ -27,7 +27,7 @@ internal static class InputList
         [.. OverrideLayer.Inputs.SelectMany(root => InputsAtOrBelow([root])),
             .. EntryPaths.FaultAndLiarKeys.Select(InputPath.Of)];
 
-    /// <summary>The inputs of an upgrade study, which derives its <c>upgrade</c>.</summary>
+    /// <summary>The inputs of an upgrade study, without those that only override its expansion.</summary>
     public static IReadOnlyList<InputPath> InStudies => field ??= [.. All.Where(path => !path.IsInScriptedUpgrade)];
 
     /// <summary>Every name of the inputs that take a single value.</summary>
@@ -102,7 +102,13 @@ internal static class InputList
     }
 
     private static InputPath? FindEntry(string name) => EntryPathCache.GetValueOrDefault(name)
-        ?? (EntryPaths.FindByName(name) is { } key ? EntryPathCache.GetOrAdd(name, InputPath.Of(key)) : null);
+        ?? (ParseEntry(name) is { } input ? EntryPathCache.GetOrAdd(name, input) : null);
+
+    private static InputPath? ParseEntry(string name)
+    {
+        if (ConditionValues.KeysOf(name) is [_, ..] keys) return InputPath.InConditions(name, keys);
+        return EntryPaths.FindByName(name) is { } key ? InputPath.Of(key) : null;
+    }
 
     /// <summary>The row of a table whose keys the user chooses, such as a region's <c>extra-rtt</c>.</summary>
     private static InputPath? FindRow(string name)

@@ -20,7 +20,7 @@ internal sealed class InputPath(Field[] chain)
     public string Path { get; } = string.Join('.', chain.Select(step => step.Key));
 
     /// <summary>The last key of its path.</summary>
-    public string LastKey => (Entry?.Leaf ?? Field).Key;
+    public string LastKey => ((Entry ?? KeysInConditions.FirstOrDefault())?.Leaf ?? Field).Key;
 
     /// <summary>Its path in a scenario or model variant.</summary>
     public string ScenarioPath
@@ -34,6 +34,11 @@ internal sealed class InputPath(Field[] chain)
 
     /// <summary>The entry of a list that it belongs to; null for other inputs.</summary>
     public EntryKey? Entry { get; private init; }
+
+    /// <summary>For a path of <see cref="ConditionValues"/>, the keys that it can mean; otherwise empty.</summary>
+    public IReadOnlyList<EntryKey> KeysInConditions { get; private init; } = [];
+
+    public bool IsInConditions => KeysInConditions.Count > 0;
 
     /// <summary>Its paths and declared short names, the usual one first.</summary>
     public string[] Names => field ??= [.. ((string?[])[.. ShortNames, Path, ScenarioPath]).OfType<string>()
@@ -59,7 +64,7 @@ internal sealed class InputPath(Field[] chain)
         IsInScriptedUpgrade || chain is [_, { Key: "change" }, { Key: "switches" or "processing" or "rules" }, ..];
 
     /// <summary>Whether it belongs to the network, the outages, the faults, or any list's entry.</summary>
-    public bool IsExternal => Entry is not null || OverrideLayer.Environment.Contains(Root);
+    public bool IsExternal => Entry is not null || IsInConditions || OverrideLayer.Environment.Contains(Root);
 
     /// <summary>
     /// Whether it describes the network's environment rather than a choice, so that its values are not ranked.
@@ -131,6 +136,16 @@ internal sealed class InputPath(Field[] chain)
     public static InputPath Of(EntryKey key) => new(
         [new Field<YamlNode>(key.Path, Applies.Always, new UnreadShape(key.Shape), "") { Label = key.Label }])
     { Entry = key };
+
+    /// <remarks>Its keys may take different values, so a value is checked only in the entry that gets it.</remarks>
+    public static InputPath InConditions(string path, IReadOnlyList<EntryKey> keys) => new(
+    [
+        new Field<YamlNode>(path, Applies.Always, new UnreadShape(SweepFormat.Value), "")
+        {
+            Label = keys is [var only] ? only.Label : Analysis.Report.MetricFormatter.Capitalized(keys[0].Leaf.Key),
+        },
+    ])
+    { KeysInConditions = keys };
 
     /// <summary>A row of this input, if it is a table that is merged row by row; otherwise null.</summary>
     public InputPath? Row(string name) => Field.Rows is { } rows ? new([.. chain, rows.Named(name)]) : null;

@@ -36,8 +36,9 @@ internal sealed class ListEdits(WrittenSet? set, IReadOnlyList<ModelVariant> var
 
     /// <summary>The changed lists inside sections, whole, as the keys of a set.</summary>
     /// <param name="inherited">The keys of all layers but the set.</param>
-    public YamlMapping EditedListsInSections(YamlMapping inherited) => LayersInOrder.SelectMany(EditsIn)
-        .Select(edit => edit.Key.List)
+    /// <param name="skipped">A section whose lists are left out; null for none.</param>
+    public YamlMapping EditedListsInSections(YamlMapping inherited, Field? skipped = null) => LayersInOrder
+        .SelectMany(EditsIn).Where(edit => edit.Key.Root != skipped).Select(edit => edit.Key.List)
         .Where(list => list.Depth > 1).DistinctBy(list => list.Path)
         .Aggregate(Yaml.Mapping(), (lists, list) => list.Put(lists, EditedList(list, inherited)));
 
@@ -47,13 +48,16 @@ internal sealed class ListEdits(WrittenSet? set, IReadOnlyList<ModelVariant> var
         (YamlMapping keys, string owner) =
             WritesList(SetLayer) ? (SetLayer, $"set '{set!.Series ?? set.Name}'") : (inherited, "the scenario");
         int lastLayerWithList = Array.FindLastIndex(LayersInOrder, WritesList);
-        Edit[] edits =
-        [
-            .. from layer in LayersInOrder.Skip(lastLayerWithList)
-               from edit in EditsIn(layer)
-               where edit.Key.List.Path == list.Path
-               select new Edit(edit.Key, edit.Value, edit.Key.EntryIndexesIn(keys, edit.Value.At, owner)),
-        ];
+        return Edited(list, keys, LayersInOrder.Skip(lastLayerWithList).SelectMany(EditsIn), owner);
+    }
+
+    /// <summary>A layer's list with those of some changes that concern it, in their order.</summary>
+    /// <param name="owner">Whose list it is, for messages.</param>
+    public static YamlNode? Edited(
+        InputPath list, YamlMapping keys, IEnumerable<(EntryKey Key, YamlNode Value)> changes, string owner)
+    {
+        Edit[] edits = [.. changes.Where(edit => edit.Key.List.Path == list.Path)
+            .Select(edit => new Edit(edit.Key, edit.Value, edit.Key.EntryIndexesIn(keys, edit.Value.At, owner)))];
         RejectTwoPaths(edits);
         YamlMapping edited = edits.Aggregate(list.Put(Yaml.Mapping(), list.WrittenIn(keys)), Apply);
         return list.WrittenIn(WithoutEntriesThatSelectNobody(edited, edits));
@@ -99,21 +103,24 @@ internal sealed class ListEdits(WrittenSet? set, IReadOnlyList<ModelVariant> var
             if (SelectorFormat.Group.IsSetIn(sections[selectorDepth]))
                 throw edit.Value.At.Error("a group needs at least one node; write a set without its steps instead");
             int entryDepth = Array.FindLastIndex(edit.EntryIndexes[..selectorDepth], place => place is not null);
-            emptyEntries.Add(sections[entryDepth]);
+            // An image that fails on no node is still needed.
+            bool keepsEntry = edit.Key.Steps[selectorDepth].Field == ImageFormat.FailsToStart;
+            emptyEntries.Add(sections[keepsEntry ? selectorDepth : entryDepth]);
         }
 
         return emptyEntries.Count == 0 ? keys
             : (YamlMapping)Rewritten(keys, node => emptyEntries.Contains(node) ? null : node)!;
     }
 
-    /// <param name="change">Replaces a node; null removes it from its list.</param>
+    /// <param name="change">Replaces a node; null removes it from its list or section.</param>
     private static YamlNode? Rewritten(YamlNode node, Func<YamlNode, YamlNode?> change) => change(node) switch
     {
         YamlList list =>
             list with { Items = [.. list.Items.Select(yaml => Rewritten(yaml, change)).OfType<YamlNode>()] },
         YamlMapping keys => keys with
         {
-            Entries = [.. keys.Entries.Select(entry => entry with { Value = Rewritten(entry.Value, change)! })],
+            Entries = [.. keys.Entries.Select(entry => entry with { Value = Rewritten(entry.Value, change)! })
+                .Where(entry => entry.Value is not null)],
         },
         var other => other,
     };

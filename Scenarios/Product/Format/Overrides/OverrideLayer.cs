@@ -62,8 +62,24 @@ internal static class OverrideLayer
         return CountKey.Fields.Contains(root) ? ModelFormat.Nodes : root;
     }
 
-    /// <summary>The field of an <see cref="EntryKey"/>'s path; null for any other key.</summary>
-    public static Field? EntryField(string key) => IsEntryPath(key) ? InputList.FindByName(key)?.Field : null;
+    /// <summary>The field of a path into a list's entry, also in a condition; null for any other key.</summary>
+    public static Field? EntryField(string key) =>
+        IsEntryPath(key) || ConditionValues.IsPath(key) ? InputList.FindByName(key)?.Field : null;
+
+    /// <summary>The field of a path into a list of <c>upgrade</c>; null for any other key.</summary>
+    public static Field? OverlayField(string key) =>
+        key.StartsWith($"{Upgrade.Key}.", StringComparison.Ordinal) ? EntryField(key) : null;
+
+    /// <summary>A study's scenario with each value of its <see cref="StudyOverlay"/> in its place. Any other scenario
+    /// is unchanged.</summary>
+    public static YamlMapping NestOverlay(YamlMapping scenario)
+    {
+        YamlMapping overlay = StudyOverlay.In(scenario);
+        bool hasPaths = overlay.Entries.Any(entry => entry.Key.Text != Upgrade.Key);
+        if (!hasPaths || scenario.Find(StudyFormat.Key.Key) is null) return scenario;
+        YamlMapping nested = Relocated(overlay, SetFormat.Section, isSet: true);
+        return scenario with { Entries = [.. StudyOverlay.Without(scenario).Entries, .. nested.Entries] };
+    }
 
     /// <summary>A layer's changes to single entries of lists.</summary>
     public static YamlMapping EntryEdits(YamlMapping keys) =>
@@ -75,7 +91,7 @@ internal static class OverrideLayer
         // An empty list of faults or liars is kept, as it removes the scenario's.
         IEnumerable<YamlEntry> environment = new SectionReader(keys).Only(Environment).Entries.Where(entry =>
             entry.Key.Text is "faults" or "liars" ? !entry.Value.IsNull : !entry.Value.IsEmpty);
-        return keys with { Entries = [.. environment, .. EntryEdits(keys).Entries] };
+        return keys with { Entries = [.. environment, .. EntryEdits(keys).Entries, .. ConditionValues.In(keys)] };
     }
 
     /// <summary>A scenario whose sets, conditions and assumptions have each value in its place.</summary>

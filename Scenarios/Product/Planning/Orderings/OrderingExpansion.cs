@@ -52,10 +52,11 @@ internal static class OrderingExpansion
         for (int depth = 1; depth < ApprovalsPath.Length; depth++)
             RejectOtherKeys(ValueAt(written, ApprovalsPath[..depth]), [ApprovalsPath[depth]]);
         foreach (YamlNode set in written.Find("sets")?.ItemsOrSelf ?? [])
-            RejectOtherKeys(set, ["name", SetFormat.Description.Key, StudyFormat.InSet.Key]);
+            RejectOtherKeys(set, ["name", SetFormat.Description.Key, StudyFormat.InSet.Key, "upgrade"]);
         (string Name, OrderingArm Arm, WrittenSet Set)[] arms =
             [.. scenario.Sets.SelectMany(set => ArmsOf(scenario, set))];
         RunLimits.ValidateArms(arms.Length, hasOrderings: true, scenario.Study!.At);
+        RejectUnusedFlips(scenario, arms);
         HashSet<string> usedNames = [];
         arms = [.. arms.Select(arm => arm with { Name = MakeUnique(arm.Name) })];
         YamlMapping keys =
@@ -82,6 +83,16 @@ internal static class OrderingExpansion
             .First(usedNames.Add);
     }
 
+    private static void RejectUnusedFlips(WrittenScenario scenario, (string, OrderingArm Arm, WrittenSet Set)[] arms)
+    {
+        ILookup<bool, OverlayPart> byUse = arms.SelectMany(
+            arm => StudyOverlay.LayersOf(scenario, arm.Set, variants: []).SelectMany(StudyOverlay.PartsOf),
+            (arm, part) => (IsUsed: arm.Arm.Strategy == StrategySetup.BeaconFlag, Part: part))
+            .ToLookup(use => use.IsUsed, use => use.Part);
+        if (byUse[false].Except(byUse[true]).FirstOrDefault() is { } unused)
+            throw StudyOverlay.UnusedOptionError(unused);
+    }
+
     private static YamlNode? ValueAt(YamlMapping keys, string[] path) =>
         KeyPath.Values(keys, string.Join('.', path)).FirstOrDefault();
 
@@ -89,7 +100,7 @@ internal static class OrderingExpansion
     {
         YamlNode merged = Overrides.MergedStudy(scenario, set);
         RejectOtherKeys(merged, StudyFormat.Key);
-        WrittenStudy study = StudyOverlay.Apply(scenario, StudyFormat.Key.Read(merged));
+        WrittenStudy study = StudyFormat.Key.Read(merged);
         StudySporks.ValidateOrderings(study, scenario.Study!.Orderings!.At);
         if (study.Orderings?.SwapsVerifiers is null) StudyConflicts.RejectByOperatorWithMaxVersion(study);
         if (study is { HasMaxVersion: true, Orderings: { SwapsVerifiers: true } or { ForgetsBeacons: true } })
@@ -99,7 +110,9 @@ internal static class OrderingExpansion
         // Replace '+', which separates the parts of a grid cell's name.
         string name = set.Name.Replace('+', '-');
         bool hasSets = scenario.Source!.Find("sets") is { IsEmpty: false };
-        return study.Strategies.Select(strategy => (NameOfArm(strategy), OrderingArm.Of(study, strategy), set));
+        YamlMapping[] overlays = StudyOverlay.LayersOf(scenario, set, variants: []);
+        return study.Strategies.Select(strategy =>
+            (NameOfArm(strategy), StudyOverlay.WithFlips(OrderingArm.Of(study, strategy), overlays), set));
 
         string NameOfArm(StrategySetup strategy)
         {

@@ -75,6 +75,7 @@ internal static class PlanRules
 
         // Rules for all runs of a scenario; warnings see one run per set.
         new ErrorRule<PlannedRun[]>(QuestionRules.Metrics),
+        new ErrorRule<PlannedRun[]>(PeriodRules.RejectOutsideRun),
         new ErrorRule<PlannedRun[]>(ClusterRules.RejectUnreachedClusters),
         new ErrorRule<RunsOfVariants>(QuestionRules.ValidatePrimaryMetrics),
         new WarningRule<PlannedRun[]>(BoundRules.WarnOfAmbiguousBounds),

@@ -144,6 +144,7 @@ internal static class RolloutRules
             {
                 (WrittenRollout text, WrittenRollout earlier) = (plan.Written.Rollouts[i], plan.Written.Rollouts[j]);
                 if (!plan.AreNodesKnown(text.Nodes) || !plan.AreNodesKnown(earlier.Nodes)) continue;
+                if (Follows(plan.Spec.Rollouts, i, j)) continue;
                 RejectOverlap(text, plan.Spec.Rollouts[i], earlier, plan.Spec.Rollouts[j], plan);
             }
         }
@@ -167,8 +168,16 @@ internal static class RolloutRules
     /// different nodes.</summary>
     /// <remarks>Only certain overlaps count: a rollout paced by operator habits has no fixed end, and downtimes delay
     /// the end of waves.</remarks>
-    public static bool Collide(Rollout rollout, Rollout other) =>
-        rollout.Image != other.Image && rollout.From <= EndOf(other) && other.From <= EndOf(rollout);
+    public static bool Collide(IReadOnlyList<Rollout> rollouts, int index, int otherIndex)
+    {
+        (Rollout rollout, Rollout other) = (rollouts[index], rollouts[otherIndex]);
+        if (Follows(rollouts, index, otherIndex) || Follows(rollouts, otherIndex, index)) return false;
+        return rollout.Image != other.Image && rollout.From <= EndOf(other) && other.From <= EndOf(rollout);
+    }
+
+    /// <summary>Whether a rollout comes <c>after</c> another, directly or through others.</summary>
+    private static bool Follows(IReadOnlyList<Rollout> rollouts, int later, int earlier) =>
+        rollouts[later].After is { } awaited && (awaited == earlier || Follows(rollouts, awaited, earlier));
 
     private static SimTime EndOf(Rollout rollout)
     {

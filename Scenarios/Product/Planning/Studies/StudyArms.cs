@@ -19,11 +19,11 @@ internal static class StudyArms
     /// Whether the study expands into a grid instead of sets, to keep the result names of release 0.2.0.
     /// </summary>
     /// <remarks>Those names include the share of affected chunks, so they cannot be used if a condition overrides the
-    /// study's keys.</remarks>
+    /// study's keys, or if an overlay may add images.</remarks>
     public static bool IsGrid(WrittenScenario text)
     {
         bool hasOnePlainSet = text.Sets is [{ Study: null, Levels: [] }];
-        return hasOnePlainSet && !text.StudyOverrides.Any();
+        return hasOnePlainSet && !text.StudyOverrides.Any() && !StudyOverlay.IsUsedIn(text);
     }
 
     /// <summary>All arms: by set, then strategy, then cell of the sweep.</summary>

@@ -204,7 +204,7 @@ internal sealed class StudyNetwork
             PipelineFormat.Section, text.At, profile.Model.Find(key), Pipeline, condition?.Model.Find(key));
         YamlMapping lists =
             new ListEdits(set, condition is null ? [] : [condition])
-                .EditedListsInSections(Yaml.Mapping((key, lowerLayers)));
+                .EditedListsInSections(Yaml.Mapping((key, lowerLayers)), skipped: OverrideLayer.Upgrade);
         return Layers.Read(PipelineFormat.Section, text.At, lowerLayers, set.Pipeline, lists.Find(key));
     }
 

@@ -44,7 +44,8 @@ internal sealed record Baseline(IReadOnlyList<Acceptance> Acceptances, string Fi
 
     /// <summary>Whether a baseline has a metric only if a scenario names it.</summary>
     internal static bool IsOnRequest(string metric) =>
-        MetricCatalogue.IsOnRequest(metric) || PeriodMetrics.Find(metric) is not null;
+        MetricCatalogue.IsOnRequest(metric) || PeriodMetrics.Find(metric) is not null
+        || RequestedPeriods.Contains(metric);
 
     private static string ScenarioOfReversal(string reversalKey) => reversalKey.Split(": ")[0];
 }

@@ -57,10 +57,16 @@ internal sealed record BaselineRun(RunKey Key, string InputHash, string Digest, 
     /// <summary>The symptoms for which a current run misses an expectation.</summary>
     internal IReadOnlyList<RunSymptom> UnexpectedSymptoms { get; private init; } = [];
 
+    /// <summary>The metrics that some runs may have, in the order of reports.</summary>
+    internal static IEnumerable<MetricDefinition> ListMetrics(IEnumerable<BaselineRun> runs) =>
+        MetricCatalogue.WithPeriods.Concat(runs.SelectMany(run => run.MetricValues.Keys)
+            .Where(RequestedPeriods.Contains).Distinct().Order(StringComparer.Ordinal).Select(MetricCatalogue.Named));
+
     /// <summary>The whole-run values, the length of any recovery, and the periods that the scenario names.</summary>
     private static IEnumerable<MetricValue> ValuesOf(PlannedRun planned, Measurement run) => run.Values.Concat(
         from metric in planned.Scenario.NamedMetrics
             .Where(namedMetric => PeriodMetrics.Find(namedMetric.Name) is not null)
+            .Union(planned.Spec.RequestedPeriods.Select(MetricCatalogue.Named))
             .Union(run.IsDisturbed ? [PeriodMetrics.RecoveryLength] : [])
         let value = run.Find(metric.Name)
         where value is not null
@@ -77,13 +83,14 @@ internal sealed record BaselineRun(RunKey Key, string InputHash, string Digest, 
         string[] failureCodes = [.. RunFailureCode.FindAll(run, record, unmet)];
         Dictionary<string, CensoredValue> values = ValuesOf(run, measured).Where(value => double.IsFinite(value.Value))
             .ToDictionary(value => value.Name, value => value.Number with { Value = MetricToken.Rounded(value.Value) });
-        bool failsBySymptom = unmet.Any(expectation => expectation.Limit.IsFailedBySymptom(measured));
+        IEnumerable<RunSymptom> unexpected = unmet.Select(expectation => expectation.Limit)
+            .Where(limit => limit.IsFailedBySymptom(measured)).SelectMany(limit => limit.SymptomsOf(measured));
         return new BaselineRun(run.Key, inputHash, record.Digest, checkpoints, failureCodes, values, planLines)
         {
             Planned = run,
             Counts = measured.Counts,
             EndsHalted = RunStalls.FindAll(measured).Any(stall => stall.EndsRun),
-            UnexpectedSymptoms = failsBySymptom ? Symptoms.InSet(measured) : [],
+            UnexpectedSymptoms = [.. unexpected.DistinctBy(symptom => symptom.Kind).OrderBy(symptom => symptom.Kind)],
         };
     }
 

@@ -29,7 +29,7 @@ internal sealed class ChangeTests
         divergenceTests = TestDivergedRuns(runs, criteria);
         metricTests = [.. pairs.Where(pair => pair.IsBeyondMargin)
             .Select(pair => Find(divergenceTests, pair.Key, pair.Metric) ?? pair.Judge(family))];
-        var catalogueOrder = MetricCatalogue.WithPeriods.Index()
+        var catalogueOrder = BaselineRun.ListMetrics(runs.Select(run => run.Now).OfType<BaselineRun>()).Index()
             .ToDictionary(entry => entry.Item, entry => entry.Index);
         ChangedMetrics =
         [
@@ -109,8 +109,10 @@ internal sealed class ChangeTests
         (SetSample before, SetSample now) = BuildSamples(set, SafetyMeasure.WithHaltedAtEnd);
         PairedMetric? stalls = PairedMetric.Of(set[0].Key, before, now, StallGuard.Metric, criteria, stallSign: 0);
         int stallSign = stalls is null ? 0 : StallGuard.WhichStalledLonger(stalls.Differences);
-        PairedMetric[] pairs = [.. MetricCatalogue.WithPeriods.Append(SafetyMeasure.HaltedAtEnd)
-            .Where(metric => metric != HealthObserver.Symptoms || criteria.Decides.Contains(metric.Name))
+        PairedMetric[] pairs = [.. BaselineRun.ListMetrics(set.Select(run => run.Now!))
+            .Append(SafetyMeasure.HaltedAtEnd)
+            .Where(metric => RequestedPeriods.WholeRunOf(metric.Name) != HealthObserver.Symptoms
+                || criteria.Decides.Contains(metric.Name))
             .Select(metric => PairedMetric.Of(set[0].Key, before, now, metric, criteria, stallSign))
             .OfType<PairedMetric>()];
         // With an upgrade, divergence and halts are primary metrics too. Each has several possible metrics, so take the

@@ -57,7 +57,7 @@ internal sealed class CurrentResults(
         ReversalKeys: [.. reversals.Select(entry => entry.Key)],
         Runs: [.. requestedRuns.Where(planned => results.ContainsKey(planned.Key))
             .Select(planned => results[planned.Key])],
-        KnownMetrics: [.. MetricCatalogue.WithPeriods.Select(metric => metric.Name).Where(metric =>
+        KnownMetrics: [.. BaselineRun.ListMetrics(results.Values).Select(metric => metric.Name).Where(metric =>
             !Baseline.IsOnRequest(metric) || results.Values.Any(run => run.MetricValues.ContainsKey(metric)))]);
 
     /// <summary>Notes on likely mistakes in the file, if it changed since the last acceptance.</summary>

@@ -40,8 +40,8 @@ internal static class ShrinkInput
         // lists.
         WrittenSet ownSet = ScenarioFormat.Section.Read(source).Sets
             .First(candidate => arm is not null || candidate.Name == run.Set.Name);
-        WrittenSet set =
-            Overrides.OverriddenByVariants(ownSet, scenario.VariantLayers.Above).OverriddenBy(run.Set.EditedLists!);
+        WrittenSet set = Overrides.OverriddenByVariants(ownSet, LoneVariant.LayersOf(scenario).Above)
+            .OverriddenBy(run.Set.EditedLists!);
         foreach (string key in ComparisonKeys) yaml = yaml.With(key, null);
         // Move the set's faults and network to the scenario, where the reductions look for them.
         yaml = run.Set.InjectedFaults?.WriteIntoScenario(yaml) ?? yaml;

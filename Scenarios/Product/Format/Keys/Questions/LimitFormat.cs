@@ -86,7 +86,8 @@ internal sealed record WrittenLimit(Limit Limit, SourcePosition At, YamlScalar? 
 internal static class LimitFormat
 {
     private static readonly Field<string> MetricName = new("metric", Applies.Always, AmountFormat.Metric,
-        "The metric to test.", isRequired: true);
+        "The metric to test. It may end with a period, as in `block-rate:worst` or `block-rate:5m..`.",
+        isRequired: true);
 
     private static readonly Field<Amount> Within = new("within", Applies.Always, AmountFormat.AmountShape,
         "Met if the absolute value is at most this: 1s, 5% for a share, or a number in the metric's unit.");
@@ -134,7 +135,7 @@ internal static class LimitFormat
 
     /// <summary>Builds a limit from its <c>metric</c>, <c>within</c>, <c>min</c> and <c>max</c> keys.</summary>
     public static Limit Read(SectionReader section) =>
-        ReadRange(section, MetricCatalogue.Named(section.Get(MetricName)), "an outcome");
+        ReadRange(section, MetricCatalogue.Named(section.Get(MetricName)), "an outcome").WithWorstSide();
 
     /// <summary>Reads an entry of <c>limits</c> or <c>expect</c>.</summary>
     internal static WrittenLimit ReadBound(SectionReader section, string entryName)
@@ -150,8 +151,8 @@ internal static class LimitFormat
         foreach (BoundEnd end in ends) amounts = amounts.With(end.Key, end.IsOpen ? null : end.Amount);
         MetricDefinition inUnitOfBound = isRelative ? metric with { Unit = "share" } : metric;
         Limit range = ReadRange(new SectionReader(amounts), inUnitOfBound, entryName);
-        return new WrittenLimit(range with { Metric = metric }, section.At, section.GetOrDefault(Than, null!),
-            section.GetOrDefault(In, []))
+        return new WrittenLimit((range with { Metric = metric }).WithWorstSide(), section.At,
+            section.GetOrDefault(Than, null!), section.GetOrDefault(In, []))
         {
             Set = section.Has(Set)
                 ? Scalars.WithPosition(Scalars.SetName).Read(section.Node(Set)!) with { Text = section.Get(Set) }

@@ -70,11 +70,14 @@ internal static class StudyConflicts
 
     private const string NoStudyAdvice = "remove this, or move it to a scenario with 'upgrade-study: {}'";
 
-    private static readonly string[] DerivedKeys = ["upgrade", "grid", "state", "compressed", "expanded"];
+    private static readonly string[] DerivedKeys = ["grid", "state", "compressed", "expanded"];
 
     private static readonly string[] UnsupportedKeys = ["map", "tune"];
 
     private static readonly string[] RefusedKeys = [.. DerivedKeys, .. UnsupportedKeys];
+
+    /// <summary>The keys that no hint proposes beside a study. Most keys of <c>upgrade</c> have a twin in it.</summary>
+    private static readonly string[] UnproposedKeys = [.. RefusedKeys, "upgrade"];
 
     /// <summary>
     /// The scenario keys that need a paired comparison of sets, which a study with <c>rare-cause</c> does not make.
@@ -98,14 +101,14 @@ internal static class StudyConflicts
     {
         if (scenario.Find(StudyFormat.Key.Key) is not null) return FitsStudy(parentKey, key);
         // Only the study itself can then cause a conflict.
-        return key != StudyFormat.Key.Key || RefusedKeys.All(refused => scenario.Find(refused) is null);
+        return key != StudyFormat.Key.Key || UnproposedKeys.All(refused => scenario.Find(refused) is null);
     }
 
     private static bool FitsStudy(string parentKey, string key) => parentKey switch
     {
-        "" => !RefusedKeys.Contains(key),
+        "" => !UnproposedKeys.Contains(key),
         "conditions" or "instead" => key is not "upgrade",
-        "sets" => !RefusedKeys.Contains(key) && key is not "epoch" && !IsNodeCountKey(key),
+        "sets" => !UnproposedKeys.Contains(key) && key is not "epoch" && !IsNodeCountKey(key),
         "protocol" => !DerivedProtocolKeys.Contains(key),
         "epoch" => key is "target-view-time",
         "pipeline" => key is not "behaviours",
@@ -116,7 +119,7 @@ internal static class StudyConflicts
     /// <exception cref="ScenarioException">A key conflicts with the study.</exception>
     public static void Validate(YamlMapping scenario)
     {
-        if (StudyOverlay.Accepts(scenario.Find("upgrade"))) scenario = scenario.With("upgrade", null);
+        foreach (YamlMapping layer in LayersOf(scenario)) StudyOverlay.Validate(layer, ExplainFixedEvents(scenario));
         RejectKeys(scenario, DerivedKeys.Contains, key => $"'upgrade-study' derives '{key}'; {RemoveOrExpandAdvice}");
         RejectKeys(scenario, UnsupportedKeys.Contains, key => "'upgrade-study' compares strategies by how often nodes "
             + $"diverge, and does not support '{key}'; remove it, or move it to a separate scenario");
@@ -145,11 +148,27 @@ internal static class StudyConflicts
         {
             foreach (YamlNode variant in (assumption as YamlMapping)?.Find("instead")?.ItemsOrSelf ?? [])
                 RejectKeys(variant is YamlMapping keys ? WithEditedLists(keys) : variant,
-                    key => key is "nodes" or "epoch" or "protocol" or "upgrade",
+                    key => key is "nodes" or "epoch" or "protocol",
                     key => $"'upgrade-study' derives its plan from '{key}', so an assumption cannot vary it; write a "
                         + "second scenario");
         }
     }
+
+    /// <summary>Why a study can take no overlay that changes what operators do; null if it can.</summary>
+    public static string? ExplainFixedEvents(YamlMapping scenario)
+    {
+        YamlNode? study = scenario.Find(StudyFormat.Key.Key);
+        if (OrderingFormat.Key.IsSetIn(study)) return "'orderings' simulates fixed events";
+        return RareCauseFormat.Key.IsSetIn(study) ? "'rare-cause' predicts the events from the study's own keys" : null;
+    }
+
+    /// <summary>The scenario, its sets and variants, and each factor of its sweep as the keys of a set.</summary>
+    private static IEnumerable<YamlMapping> LayersOf(YamlMapping scenario) =>
+        ((string[])["sets", "conditions"]).SelectMany(key => scenario.Find(key)?.ItemsOrSelf ?? [])
+            .Concat(KeyPath.Values(scenario, "assumed.instead").SelectMany(variants => variants.ItemsOrSelf))
+            .OfType<YamlMapping>().Prepend(scenario)
+            .Concat(SweepFactors.FactorsIn(scenario).Where(factor => factor.Input.WhyNotSweepable is null)
+                .Select(factor => factor.Input.Put(Yaml.Mapping(), factor.Entry.Key)));
 
     /// <summary>Rejects the keys that a condition of a study cannot have.</summary>
     public static void ValidateInCondition(YamlMapping condition)
@@ -157,8 +176,6 @@ internal static class StudyConflicts
         condition = WithEditedLists(condition);
         RejectKeys(condition, key => key is "nodes" or "epoch", key => "'upgrade-study' derives one plan for all "
             + $"conditions from '{key}', so a condition cannot vary it; write a second scenario");
-        RejectKeys(condition, key => key is "upgrade",
-            key => $"'upgrade-study' derives '{key}'; in a condition, write what differs under 'upgrade-study'");
         RejectDerivedProtocol(condition.Find("protocol"));
     }
 

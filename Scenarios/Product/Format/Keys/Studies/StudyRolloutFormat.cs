@@ -114,6 +114,7 @@ internal static class StudyRolloutFormat
             ], Build)
         {
             Advice = KeyHints.ForEmptySection,
+            KeyAdvice = entry => entry.Key.Text is "habits" ? KeyHints.InStudy(entry) : null,
         },
         "How nodes get the new image before activation.");
 

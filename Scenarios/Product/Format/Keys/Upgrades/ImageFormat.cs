@@ -20,6 +20,9 @@ internal sealed record WrittenImage(
     /// <summary>The image's start-up time as written; null for none.</summary>
     internal YamlNode? StartUp { get; init; }
 
+    /// <summary>Where the image fails to start; null if it starts on every node.</summary>
+    internal WrittenStartFailure? StartFailure { get; init; }
+
     /// <summary>The image's <c>parameters</c> and consensus flags, as keys; null for none.</summary>
     internal YamlMapping? WrittenParameters { get; init; }
 
@@ -33,6 +36,10 @@ internal sealed record WrittenImage(
     internal bool Overrides(Field parameter) => parameter.IsSetIn(WrittenParameters)
         || parameter.IsSetIn(WrittenParameters?.Find(ParameterFormat.Constants.Key));
 }
+
+/// <summary>The key <c>fails-to-start</c>.</summary>
+/// <param name="Nodes">Null for all.</param>
+internal sealed record WrittenStartFailure(SourcePosition At, WrittenSelector? Nodes);
 
 /// <summary>Parsed overrides of a set's parameters.</summary>
 internal sealed record WrittenParameter(SourcePosition At, Func<Parameters, Parameters> Apply);
@@ -182,10 +189,19 @@ internal static class ImageFormat
         + "Drawn once per node.", defaultText: "0s")
     { NoEstimateIf = _ => true, Synonyms = ["startup", "start-up-time", "startup-time"] };
 
+    internal static readonly Field<WrittenStartFailure?> FailsToStart = new("fails-to-start", Applies.WithFailedStarts,
+        new EitherShape<WrittenStartFailure?>("true, false or a node selector",
+            scalar: new MappedShape<bool, WrittenStartFailure?>(Scalars.Truth,
+                (fails, node) => fails ? new(node.At, Nodes: null) : null),
+            list: null,
+            mapping: new MappedShape<WrittenSelector, WrittenStartFailure?>(SelectorFormat.Section,
+                (nodes, node) => new(node.At, nodes))),
+        "Whether the image fails to start, on all nodes or on the selected ones. Such a node stays offline until it "
+        + "restarts with another image, and raises the alert 'node-failure'.", defaultText: "false");
+
     public static readonly Section<WrittenImage> Section = new("an image",
         [Name, Version, Protocol, Execution, Behaviours, Bugs, Messages, Schema, ParametersKey, PassesOver, Costs,
-            StartUp,
-            OwnSwitchesFormat.ImageSwitches, OwnSwitchesFormat.ImageFlags],
+            StartUp, FailsToStart, OwnSwitchesFormat.ImageSwitches, OwnSwitchesFormat.ImageFlags],
         Build)
     { KeyAdvice = KeyHints.InImage };
 
@@ -221,6 +237,7 @@ internal static class ImageFormat
             Parameters = parameters,
             Costs = at.GetOrDefault(Costs, null!) is { Written.Entries.Count: > 0 } costs ? costs : null,
             StartUp = at.Node(StartUp),
+            StartFailure = at.GetOrDefault(FailsToStart, null),
             WrittenParameters = parameterKeys,
             Switches = switches,
             FlagNotes =

@@ -16,17 +16,25 @@ internal static class PaceFormat
     private static readonly Field<long> Laggard = new("laggard", Applies.Always, Scalars.Percent,
         "Share of nodes that upgrade after a median of 10 days. ASSUMPTION.");
 
+    internal static readonly Field<SimDuration> Deadline = new("deadline", Applies.Always,
+        Scalars.Duration(SimDuration.Zero, SimDuration.FromSeconds(366 * 86_400)),
+        "A node that would upgrade more than this long after its wave began is never upgraded.", defaultText: "none");
+
+    internal static readonly Field<long> CompressedBy = new("compressed-by", Applies.Always,
+        Scalars.WholeNumberIn(1, CompressionFormat.LargestFactor),
+        "Divides the three medians. 'flowsim plan --expand' writes it for a compressed study.", defaultText: "1");
+
     /// <summary>All ways to time a wave's restarts. By default they are simultaneous.</summary>
     public static readonly IReadOnlyList<PaceKind> Kinds =
     [
         PaceKind.Of("window", Scalars.Duration(SimDuration.Zero, SimDuration.FromSeconds(366 * 86_400)),
             "Each node of a wave restarts at a random time within this window.",
             length => new Pace.Window(length), defaultInWords: "0s: all at once"),
-        PaceKind
-            .Of("habits", new Section<IReadOnlyList<AdoptionClass>>("habits", [Prompt, Normal, Laggard], ReadHabits),
+        PaceKind.Of("habits",
+            new Section<Pace>("habits", [Prompt, Normal, Laggard, Deadline, CompressedBy], ReadHabits),
             "An alternative to 'window': shares of nodes by operator response time. The remaining nodes are never "
             + "upgraded.",
-            shares => new Pace.Habits(shares)),
+            habits => habits),
     ];
 
     /// <summary>Reads how a wave's restarts are timed; simultaneous by default.</summary>
@@ -46,7 +54,7 @@ internal static class PaceFormat
         return chosen?.Read(section) ?? Pace.AtOnce;
     }
 
-    private static IReadOnlyList<AdoptionClass> ReadHabits(SectionReader section)
+    private static Pace.Habits ReadHabits(SectionReader section)
     {
         List<AdoptionClass> adoptions = [];
         long totalPerMillion = 0;
@@ -60,11 +68,12 @@ internal static class PaceFormat
                 throw section.Error(FormattableString
                     .Invariant($"the habits add up to {totalPerMillion / 10_000m:0.####}% of the ")
                     + "nodes; at most 100%", field);
-            if (share > 0) adoptions.Add(new AdoptionClass(share, delay));
+            if (share == 0) continue;
+            adoptions.Add(new AdoptionClass(share, delay.DividedBy(section.GetOrDefault(CompressedBy, 1))));
         }
 
         return adoptions.Count > 0
-            ? adoptions
+            ? new Pace.Habits(adoptions) { Deadline = section.Has(Deadline) ? section.Get(Deadline) : null }
             : throw section.Error("all shares under 'habits' are 0; write for instance { prompt: 60% }");
     }
 }

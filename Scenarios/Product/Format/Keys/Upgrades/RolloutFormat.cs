@@ -9,6 +9,7 @@ internal static class RolloutFormat
 {
     private const long Million = 1_000_000;
     private const int MinWavesToDelay = 2;
+    private const string AfterKey = "after";
     internal const string Started = "started", CaughtUp = "caught-up";
 
     private static readonly SimDuration Year = SimDuration.FromSeconds(366 * 86_400);
@@ -20,7 +21,26 @@ internal static class RolloutFormat
         "The nodes to upgrade.", defaultText: "all nodes");
 
     private static readonly Field<SimDuration> From = new("from", Applies.Always,
-        Scalars.Duration(SimDuration.Zero, Year), "When the first wave begins.", isRequired: true);
+        Scalars.Duration(SimDuration.Zero, Year), "When the first wave begins. Optional with 'after'.",
+        isRequired: true)
+    { OptionalWith = [AfterKey] };
+
+    private static readonly Field<YamlScalar> Name = new("name", Applies.Always, Scalars.WithPosition(Scalars.Name),
+        "A name for 'after', and for paths such as upgrade.rollouts.NAME.from.");
+
+    private static readonly Field<YamlScalar> After = new(AfterKey, Applies.Always, Scalars.WithPosition(Scalars.Name),
+        "The name of an earlier rollout in the list. The first wave also waits until that has ended, as with "
+        + "'after-previous'.");
+
+    private static readonly Field<SimDuration> Pause = new("pause", Applies.Always,
+        Scalars.Duration(SimDuration.Zero, Year), "The pause after each node is back, including the last.",
+        defaultText: "0s")
+    { Synonyms = ["soak"] };
+
+    private static readonly Field<SimDuration> OneByOne = new("one-by-one", Applies.Always,
+        new Section<SimDuration>("a restart one by one", [Pause], section => section.GetOrDefault(Pause, default))
+        { Advice = KeyHints.ForEmptySection },
+        "An alternative to 'waves' and 'window': each node is a wave of its own, role by role and in random order.");
 
     private static readonly Field<long> NotBefore = new("not-before-height", Applies.Always,
         Scalars.WholeNumberIn(1, 1_000_000_000), "The first wave also waits until this height is finalized.",
@@ -100,8 +120,36 @@ internal static class RolloutFormat
         return new Section<WrittenRollout>(
             "a rollout", [Image, Nodes, From, .. paces.Select(kind => kind.Key), ByOperator,
             waveField, WaveTime, Gate, MaxOffline, NeverUpgradedChance, Wrong, Lead, Restart, NotBefore, WaitFor,
-            OwnProcedureFormat.InRollout, AfterPrevious, AddSwapDelay],
-            section => WithProcedure(section, Build(section, paces, waveField), waveField));
+            OwnProcedureFormat.InRollout, AfterPrevious, AddSwapDelay, OneByOne, Name, After],
+            section => WithProcedure(section, Build(section, paces, waveField), waveField))
+        { KeyAdvice = KeyHints.InRollout };
+    }
+
+    /// <summary>Resolves each rollout's <c>after</c>. Without <c>from</c>, it has that of the awaited one.</summary>
+    /// <exception cref="ScenarioException">A name is repeated, or no earlier rollout has it.</exception>
+    public static IReadOnlyList<WrittenRollout> Link(IReadOnlyList<WrittenRollout> rollouts)
+    {
+        ScenarioFormat.RejectSameNames("rollout", [.. rollouts.Select(rollout => rollout.Name).OfType<YamlScalar>()],
+            name => name);
+        List<WrittenRollout> linked = [];
+        foreach (WrittenRollout rollout in rollouts)
+            linked.Add(rollout.After is { } name ? Follow(rollout, name, linked) : rollout);
+        return linked;
+    }
+
+    private static WrittenRollout Follow(WrittenRollout rollout, YamlScalar name, List<WrittenRollout> earlier)
+    {
+        int index = earlier.FindIndex(other => other.Name?.Text == name.Text);
+        if (index < 0)
+            throw name.At.Error($"no rollout before this one is called '{name.Text}'; write 'name: {name.Text}' in "
+                + "the one to wait for, and list it first");
+        Rollout awaited = earlier[index].Plan;
+        if (awaited.Procedure is not null)
+            throw name.At.Error($"'{name.Text}' has a procedure, which decides by itself when it ends; write 'from'");
+        return rollout with
+        {
+            Plan = rollout.Plan with { After = index, From = SimTime.Max(rollout.Plan.From, awaited.From) },
+        };
     }
 
     private static WrittenRollout Build(
@@ -116,7 +164,10 @@ internal static class RolloutFormat
         (long wrongShare, YamlScalar? wrongImage) = section.GetOrDefault(Wrong, default);
         RejectAllWrong(section, wrongShare);
         IReadOnlyList<Wave> waves = section.GetOrDefault(waveField, []);
-        RejectIneffectiveKeys(section, waves.Count);
+        RejectBesideOneByOne(section, [waveField, MaxOffline, .. paces.Select(kind => kind.Key)]);
+        RejectIneffectiveKeys(section, section.Has(OneByOne) ? MinWavesToDelay : waves.Count);
+        if (section.Has(After) && section.GetOrDefault(AfterPrevious, false))
+            throw section.Error("'after' and 'after-previous' both say what to wait for; keep one", AfterPrevious);
         RolloutGate? gate = section.GetOrDefault(Gate, null);
         Pace pace = PaceFormat.Read(section, paces);
         if (section.GetOrDefault(AddSwapDelay, false) && pace is not Pace.Window)
@@ -124,7 +175,7 @@ internal static class RolloutFormat
         YamlScalar image = section.Get(Image);
         WrittenSelector? nodes = section.GetOrDefault(Nodes, null!);
         // The image's index and the nodes are placeholders, until the planner resolves the names.
-        Rollout plan = new(Image: 0, new NodeSet(0, []), SimTime.Zero + section.Get(From))
+        Rollout plan = new(Image: 0, new NodeSet(0, []), SimTime.Zero + section.GetOrDefault(From, default))
         {
             NotBefore = section.Has(NotBefore) ? new Height((ulong)section.Get(NotBefore)) : null,
             Pace = pace,
@@ -143,8 +194,22 @@ internal static class RolloutFormat
             Lead = section.GetOrDefault(Lead, SimDuration.Zero),
             Restarts = section.GetOrDefault(Restart, true),
         };
-        return new WrittenRollout(image, nodes, wrongImage, section.Node(From)!.At, section.Node(ByOperator)?.At,
-            WaveFormat.PositionsOf(section.Node(waveField)), plan);
+        return new WrittenRollout(image, nodes, wrongImage, (section.Node(From) ?? section.Node(After))!.At,
+            section.Node(ByOperator)?.At, WaveFormat.PositionsOf(section.Node(waveField)), plan)
+        {
+            Name = section.GetOrDefault(Name, null!),
+            After = section.GetOrDefault(After, null!),
+            OneByOnePause = section.Has(OneByOne) ? section.Get(OneByOne) : null,
+        };
+    }
+
+    private static void RejectBesideOneByOne(SectionReader section, Field[] timings)
+    {
+        if (!section.Has(OneByOne)) return;
+        if (Array.Find(timings, section.Has) is { } other)
+            throw section.Error($"'one-by-one' decides who restarts when; remove '{other.Key}'", other);
+        if (section.GetOrDefault(ByOperator, false))
+            throw section.Error("'one-by-one' restarts single nodes; remove 'by: operator'", ByOperator);
     }
 
     /// <summary>
@@ -160,8 +225,9 @@ internal static class RolloutFormat
     private static WrittenRollout WithProcedure(SectionReader section, WrittenRollout rollout, Field waves)
     {
         if (section.GetOrDefault(OwnProcedureFormat.InRollout, null) is not { } procedure) return rollout;
-        if (Array.Find([waves, ByOperator, MaxOffline, Wrong, Lead, Restart, AfterPrevious, AddSwapDelay], section.Has)
-            is { } ineffective)
+        Field[] steps =
+            [waves, ByOperator, MaxOffline, Wrong, Lead, Restart, AfterPrevious, After, OneByOne, AddSwapDelay];
+        if (Array.Find(steps, section.Has) is { } ineffective)
             throw section
                 .Error($"the procedure decides who restarts when, so '{ineffective.Key}' has no effect; remove it",
                     ineffective);
@@ -187,7 +253,7 @@ internal static class RolloutFormat
     /// <summary>Rejects keys that have no effect in this combination.</summary>
     private static void RejectIneffectiveKeys(SectionReader section, int waveCount)
     {
-        foreach (Field field in (Field[])[Lead, MaxOffline, Gate])
+        foreach (Field field in (Field[])[Lead, MaxOffline, Gate, OneByOne])
         {
             if (section.Has(field) && !section.GetOrDefault(Restart, true))
                 throw section.Error($"'{field.Key}' has no effect with 'restart: false'; remove it", field);
@@ -198,7 +264,7 @@ internal static class RolloutFormat
         if (section.GetOrDefault(WaitFor, false) && !section.Has(MaxOffline) && gate is null && !hasWavesOfRestarts)
             throw section.Error("'wait-for' applies to 'max-offline', 'gate' and 'waves' of restarts; add one of them",
                 WaitFor);
-        if (section.GetOrDefault(Lead, SimDuration.Zero) > section.Get(From))
+        if (section.Has(From) && section.GetOrDefault(Lead, SimDuration.Zero) > section.Get(From))
             throw section
                 .Error("the image would be staged before the run begins; 'lead' can be at most 'from', which is "
                 + $"{GoDuration.Format(section.Get(From))}", Lead);

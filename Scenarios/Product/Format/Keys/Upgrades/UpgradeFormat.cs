@@ -108,8 +108,8 @@ internal static class UpgradeFormat
         }
 
         WrittenUpgrade upgrade = new(section.At, images, strategy,
-            section.GetOrDefault(Initial, []), section.GetOrDefault(Releases, []), section.GetOrDefault(Rollouts, []),
-            section.GetOrDefault(Mistakes, []),
+            section.GetOrDefault(Initial, []), section.GetOrDefault(Releases, []),
+            RolloutFormat.Link(section.GetOrDefault(Rollouts, [])), section.GetOrDefault(Mistakes, []),
             section.GetOrDefault(Operators,
                 new WrittenOperator(OperatorSpec.Assumed, RoleKeyPositions: [], AsleepAt: null, MigrationAt: null)),
             section.GetOrDefault(Specified, []))
@@ -144,8 +144,11 @@ internal static class UpgradeFormat
                     $"'{wrong.Text}' is the intended image of this rollout; name a different one under 'wrong'");
         }
 
-        return section.GetOrDefault(Recovery, default).Runbook is { } runbook ? RunbookFormat.Attach(upgrade, runbook)
-            : upgrade;
+        if (section.GetOrDefault(Recovery, default).Runbook is not { } runbook) return upgrade;
+        if (images.Find(image => image.StartFailure is not null) is { StartFailure.At: var failure })
+            throw failure.Error("the runbook has no step for an image that fails to start; write a 'recovery' of your "
+                + "own with 'when: node-failure'");
+        return RunbookFormat.Attach(upgrade, runbook);
     }
 
     /// <summary>Whether the execution rules can change at a height that the plan does not fix.</summary>
@@ -228,6 +231,14 @@ internal sealed record WrittenRollout(
 {
     /// <summary>Where a user's procedure is selected; null for none.</summary>
     internal SourcePosition? ProcedureAt { get; init; }
+
+    internal YamlScalar? Name { get; init; }
+
+    /// <summary>The name of the rollout that it waits for; null for none.</summary>
+    internal YamlScalar? After { get; init; }
+
+    /// <summary>The pause after each node, if they go one by one; otherwise null.</summary>
+    internal SimDuration? OneByOnePause { get; init; }
 }
 
 /// <summary>A parsed operator action.</summary>

@@ -72,8 +72,8 @@ internal static class AmountFormat
         ], AdviceOnEverydayWord);
 
     public static readonly ScalarShape<string> Metric = new("a metric",
-        text => PeriodFormat.Parse(text, WholeRunMetric.Parse), () => WholeRunMetric.Schema(isPartial: false),
-        write: name => name)
+        text => PeriodFormat.Parse(text, WholeRunMetric.Parse),
+        () => WholeRunMetric.Schema(isPartial: false).Also(PeriodFormat.WrittenPattern), write: name => name)
     { InReference = "[a metric](metrics.md)" };
 
     /// <summary>Parses a duration, a number or a percentage.</summary>

@@ -14,7 +14,7 @@ public sealed class PeriodFileTests
         Assert.That(AmountFormat.Metric.Parse(name), Is.EqualTo($"{P99}:after"));
 
     [TestCase($"{P99}:later", "'later' is not a period")]
-    [TestCase("block-rate:after", "block-rate has no periods")]
+    [TestCase("epoch-end-error:after", "epoch-end-error has no periods")]
     [TestCase($"{P99}:during", "a disturbance that ends")]
     [TestCase($"{P99}:before", "undisturbed at its start")]
     [TestCase("tx-seal-p50:after", "requires a 'pipeline'")]

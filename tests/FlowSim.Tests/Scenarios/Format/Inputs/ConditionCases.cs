@@ -101,6 +101,8 @@ internal static class ConditionCases
         $"upgrade: {{ {Images}behaviours: [ {{ name: b, sensitivity: 1 }} ] }} ], strategy: {{ name: hcu, verifiers: "
             + "like-execution, <knowledge: (memory-only|protocol-state)> }, releases: [ { image: new, at: 0s } ], "
             + $"operators: {{ swap-delay: 2s }} }}; {Boundary}; {Long}",
+        $"upgrade: {{ {Images}<fails-to-start: {{ role: execution }}> }} ], {To}(consensus|execution) }} }} ] }}; "
+            + Pipeline,
         $"upgrade: {{ {Images}<bugs: [ {{ name: b, chance: 0.5 }} ]> }} ], {To}(consensus|execution) }} }} ] }}; "
             + Pipeline,
         "upgrade: { images: [ { name: old, version: 0.41.0, <passes-over: [0.42.0]> }, { name: new, version: 0.42.0 } "

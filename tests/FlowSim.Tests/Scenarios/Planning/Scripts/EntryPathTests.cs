@@ -64,7 +64,7 @@ public sealed class EntryPathTests
         Assert.That(Ids(Study, Sweep), Is.EqualTo(Ids(Study.Replace("service", "in-process"))));
         AssertStandAlone(Load(Study, "conditions: [{ name: c, node-switches.switches.ledger: in-process }]"));
         Assert.That(() => Load(Study, "sweep: { rollouts.1.from: [9s] }"),
-            Throws.Exception.Message.Contains("derives 'upgrade'"));
+            Throws.Exception.Message.Contains("write 'rollout.over'"));
     }
 
     [Test]

@@ -36,7 +36,7 @@ public sealed class StudyBeaconFlagTests
 
     [TestCase("strategies: [hcu]", AtHeight, "only 'beacon-flag' supports flips")]
     [TestCase(Study, "upgrade: { strategy: { flips: never } }", "when-known")]
-    [TestCase(Study, "upgrade: { strategy: { flips: at-height, name: hcu } }", "derives 'upgrade'")]
+    [TestCase(Study, "upgrade: { strategy: { flips: at-height, name: hcu } }", "write 'strategies'")]
     public void Other_uses_of_the_key_are_refused(string study, string upgrade, string error) =>
         Assert.That(() => Runs(study, upgrade), Throws.TypeOf<ScenarioException>().With.Message.Contains(error));
 

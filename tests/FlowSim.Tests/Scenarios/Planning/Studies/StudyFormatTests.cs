@@ -74,7 +74,7 @@ public sealed class StudyFormatTests
     [TestCase("epoch: { target-view-time: 1250ms }", "'cruise-ctl-max-view-duration', which is 910ms")]
     [TestCase("parameters: { cruise-ctl-enabled: false }", "write 'cruise-ctl-enabled: true'")]
     [TestCase("protocol: { staking-views: 100 }", "'upgrade-study' derives 'staking-views'")]
-    [TestCase("upgrade: { operators: { downtime: 1s } }", "'upgrade-study' derives 'upgrade'")]
+    [TestCase("upgrade: { operators: { downtime: 1s } }", "'upgrade-study' derives 'upgrade.operators.downtime'")]
     [TestCase("state: { view: 1, final-view: 900 }", "'upgrade-study' derives 'state'")]
     [TestCase("sets: [ { name: a, upgrade-study: { time-compression: 2 } } ]", "could then come from the factor")]
     [TestCase("sets: [ { name: a, upgrade-study: { rare-cause: { event: restore } } } ]", "it chooses the seeds")]

@@ -1,0 +1,81 @@
+using FlowSim.Scenarios.Format;
+using FlowSim.Scenarios.Reading;
+
+namespace FlowSim.Scenarios.Planning;
+
+/// <summary>Applies paths such as <c>upgrade.rollouts.habits</c> to the rollouts into which a study expands its waves.
+/// Restarts at the upgrade height, staged images and procedures are no waves.</summary>
+/// <param name="variant">The study in one set, in simulated time.</param>
+internal sealed class OverlaidWaves(StudyVariant variant, StudySchedule schedule, StudyClock clock)
+{
+    private const string Habits = "habits";
+
+    /// <summary>The indexes of the rollouts that a path changes: every role's, or those of its role or number.
+    /// </summary>
+    public static IEnumerable<int> Select(YamlNode? rollouts, EntryKey path)
+    {
+        IReadOnlyList<YamlNode> items = rollouts?.ItemsOrSelf ?? [];
+        EntryAddress address = path.Steps[1].Entry!;
+        return from entry in items.Cast<YamlMapping>().Index()
+               let rollout = entry.Item
+               where rollout.Find("window") is not null
+                   && (rollout.Find("not-before-height") ?? rollout.Find("procedure")) is null
+               where address.MatchingIndexes(items).Contains(entry.Index)
+                   || KeyPath.Values(rollout, "of.role").Any(role => FlowText.Format(role) == address.Text)
+               select entry.Index;
+    }
+
+    /// <summary>An arm's rollouts with some changes, in their order.</summary>
+    public YamlNode Edit(YamlNode rollouts, IReadOnlyList<OverlayPart> edits)
+    {
+        InputPath list = edits[0].Edit!.List;
+        YamlMapping keys = list.Put(Yaml.Mapping(), rollouts);
+        foreach (OverlayPart edit in edits)
+        {
+            foreach (int index in Select(rollouts, edit.Edit!))
+            {
+                int?[] entryIndexes = new int?[edit.Edit!.Steps.Length];
+                entryIndexes[1] = index;
+                keys = edit.Edit.Put(keys, edit.Value, entryIndexes);
+            }
+        }
+
+        return Yaml.List(list.WrittenIn(keys)!.ItemsOrSelf.Cast<YamlMapping>().Select(WithoutDefaultLimit)
+            .Select(rollout => rollout.Find(Habits) is YamlMapping habits ? ByHabits(rollout, habits) : rollout));
+    }
+
+    /// <summary>An operator restarts all its nodes together, whatever a study's default limit allows.</summary>
+    private YamlMapping WithoutDefaultLimit(YamlMapping rollout)
+    {
+        if (rollout.Find("by") is not YamlScalar unit || !Suggestions.IsSame(unit.Text, "operator")) return rollout;
+        if (variant.Study.Rollout.MaxOffline is not null)
+            throw unit.At.Error("all nodes of an operator restart together; remove the study's 'rollout.max-offline'");
+        YamlMapping unlimited = rollout.With("max-offline", null);
+        return rollout.Find("waves") is null ? unlimited.With("wait-for", null) : unlimited;
+    }
+
+    /// <summary>Replaces a role's waves by its operators' habits, for which they have the time of the waves.</summary>
+    private YamlMapping ByHabits(YamlMapping rollout, YamlMapping habits)
+    {
+        RejectConflicts(habits);
+        YamlMapping timing = Yaml.Mapping((PaceFormat.Deadline.Key, variant.Waves.Length),
+            (PaceFormat.CompressedBy.Key, clock.Factor > 1 ? clock.Factor : null));
+        return rollout.With("window", null).With("waves", null).With("wave-time", null)
+            .With("from", Yaml.At(habits.At, schedule.TimesOf(variant).WavesFrom))
+            .With(Habits, habits.With((YamlMapping)Yaml.At(habits.At, timing)!));
+    }
+
+    private void RejectConflicts(YamlMapping habits)
+    {
+        if ((habits.Find(PaceFormat.Deadline.Key) ?? habits.Find(PaceFormat.CompressedBy.Key)) is { } derived)
+            throw derived.At.Error("'upgrade-study' derives this; write 'rollout.over' under 'upgrade-study' instead");
+        StudyRollout rollout = variant.Study.Rollout;
+        if (rollout is not { Canary: null, Gate: null, IsOneByOne: false } || rollout.Soak > SimDuration.Zero)
+            throw habits.At.Error("with 'habits', each operator chooses a time, so there are no waves; remove the "
+                + "study's 'canary', 'gate', 'soak' and 'waves: one-by-one'");
+        if (variant.Real.Waves.Length < StudyClock.ShortestCompressedTime)
+            throw habits.At.Error("with 'habits', operators take hours or days, and the rollout lasts only "
+                + $"{StudyText.Interval(variant.Real.Waves.Length)}; write their notice as 'rollout: {{ over: 168h }}' "
+                + "under 'upgrade-study'");
+    }
+}
