@@ -117,7 +117,7 @@ const redraw = () => {
   const picture = byId('picture'), tab = page.tabs.find(one => one.title === page.tab);
   /** @param {string} selector */
   const all = selector => [.../** @type {NodeListOf<HTMLElement>} */ (picture.querySelectorAll(selector))];
-  const stops = '[tabindex], button, select, input', scrollers = '.plot, .wide';
+  const stops = '[tabindex], button, select, input', scrollers = '.plot';
   const held = all(stops).findIndex(one => one === document.activeElement);
   const menu = document.activeElement?.matches('#picture select') && document.activeElement.ariaLabel;
   const places = all(scrollers).map(one => one.scrollLeft), [x, y] = [scrollX, scrollY];

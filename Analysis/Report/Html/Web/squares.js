@@ -155,7 +155,7 @@ kinds.divergencepicture = (panel, scenario) => {
     const isStacked = width < 230 * panel.panes.length, wide = isStacked ? width : width / panel.panes.length;
     const titles = panel.panes.map(pane => linesOf(pane.name, wide - 12, 13, true));
     const head = 4 + 15 * Math.max(...titles.map(lines => lines.length));
-    const least = Math.max(170, ...panel.panes.map(pane => leastHeightOf(pane, wide + 60)));
+    const least = Math.max(isOnPaper() ? 280 : 170, ...panel.panes.map(pane => leastHeightOf(pane, wide + 60)));
     const each = head + (isStacked ? Math.max(220, least) : Math.max(least, room - head));
     const shapes = panel.panes.map((pane, i) =>
       shape('g', { transform: isStacked ? `translate(0 ${i * each})` : `translate(${i * wide} 0)` },
@@ -191,5 +191,5 @@ kinds.divergencepicture = (panel, scenario) => {
   };
 
   return [{ title: 'Runs', heading: panel.title, draw,
-    hint: seeds > 0 ? 'A square opens the replay of its run, or gives its command.' : '' }];
+    hint: seeds > 0 ? 'A square opens its run, or gives its command.' : '' }];
 };

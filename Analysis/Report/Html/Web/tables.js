@@ -4,7 +4,7 @@
  * @typedef {{ text: string, tone?: number, run?: RunKey | null, event?: string | null }} LayoutCell
  * @typedef {{ label: string, cells: LayoutCell[], isNote?: boolean }} LayoutLine
  * @typedef {{ caption: string, corner: string, headings: { text: string, span: number }[][], lines: LayoutLine[],
- *   notes?: string[] }} TableLayout As in C#. The headings lack the corner.
+ *   hasSecondLabel?: boolean, notes?: string[] }} TableLayout As in C#. The headings lack the corner.
  * @typedef {{ title: string, header: string[], rows: string[][], notes: string[] }} PlainTable `SummaryTable` in C#.
  */
 
@@ -27,13 +27,12 @@ const headingsOf = ({ corner, headings }, { descriptions }) => headings.map((row
     }));
 });
 
-/**
- * A table below its caption. The buttons stand outside the table, whose cells may become a grid.
- * @param {TableLayout} table
- * @param {Scenario} scenario
- */
-const tableOf = (table, scenario) => {
-  const { caption, lines, notes = [] } = table;
+/** @param {TableLayout} table */
+const columnsOf = table => Math.max(...table.lines.map(line => line.cells.length));
+
+/** @type {(table: TableLayout, scenario: Scenario) => HTMLElement} */
+const gridOf = (table, scenario) => {
+  const { caption, lines } = table;
   /** @param {LayoutCell} cell */
   const cellOf = ({ text, tone = 0, run, event = null }) => {
     const said = [element('span', { class: text.length <= 24 ? 'whole' : '' }, text)];
@@ -45,23 +44,68 @@ const tableOf = (table, scenario) => {
       element('tr', { class: isNote ? 'remark' : '' },
         label && (isNote || label !== lines[i - 1]?.label) ? element('th', { scope: 'row' }, label) : element('td'),
         ...cells.map(cellOf)))));
-  made.style.setProperty('--columns', String(Math.max(...lines.map(line => line.cells.length))));
+  made.style.setProperty('--columns', String(columnsOf(table)));
+  return made;
+};
+
+/**
+ * Divides a table's columns evenly among blocks, each of which repeats the labels.
+ * @param {TableLayout} table
+ * @param {number} wanted There are fewer blocks if there are fewer columns.
+ * @returns {TableLayout[]}
+ */
+const blocksOf = (table, wanted) => {
+  const labels = table.hasSecondLabel ? 1 : 0, columns = columnsOf(table) - labels, count = Math.min(wanted, columns);
+  return Array.from({ length: count }, (_, block) => {
+    const isShown = (/** @type {number} */ i) => i < labels || Math.floor((i - labels) * count / columns) === block;
+    const headings = table.headings.map(row => {
+      const shown = row.flatMap(heading => Array.from({ length: heading.span }, () => heading))
+        .filter((__, i) => isShown(i));
+      return [...new Set(shown)].map(heading => ({ ...heading, span: shown.filter(one => one === heading).length }));
+    });
+    const lines = table.lines.map(line => ({ ...line, cells: line.cells.filter((__, i) => isShown(i)) }))
+      .filter(line => !line.isNote || line.cells.slice(labels).some(cell => cell.text));
+    return { ...table, headings, lines };
+  });
+};
+
+/** @type {WeakMap<Element, { table: TableLayout, scenario: Scenario }>} What each table's box shows. */
+const tableIn = new WeakMap();
+
+/**
+ * A table below its caption. The buttons stand outside the table, whose cells may become a grid.
+ * @param {TableLayout} table
+ * @param {Scenario} scenario
+ */
+const tableOf = (table, scenario) => {
+  const { caption, notes = [] } = table, box = element('div', { class: 'wide' }, gridOf(table, scenario));
+  tableIn.set(box, { table, scenario });
   return element('section', { class: 'table' },
     element('div', { class: 'table-head' }, element('h2', {}, caption), ...copyTableButtons(table, scenario)),
-    element('div', { class: 'wide' }, made), ...notes.map(text => element('p', { class: 'note' }, text)));
+    box, ...notes.map(text => element('p', { class: 'note' }, text)));
 };
 
 /** @param {Element} box */
 const isTooWide = box => box.scrollWidth > box.clientWidth;
 
+/** Continues a table that is too wide in as few blocks as fit. @param {Element} box */
+const divideTable = box => {
+  const shown = tableIn.get(box);
+  if (!shown) return;
+  const { table, scenario } = shown, least = Math.ceil(box.scrollWidth / box.clientWidth);
+  for (let count = Math.min(least, columnsOf(table)); count <= columnsOf(table) && isTooWide(box); count++)
+    box.replaceChildren(...blocksOf(table, count).map(block => gridOf(block, scenario)));
+};
+
 /**
- * Narrows each table until it fits: labels go above their cells, and then the type shrinks. What is still too wide
- * scrolls.
+ * Narrows each table until it fits: labels go above their cells, the type shrinks, columns continue below, and at last
+ * words break.
  * @param {HTMLElement} host
  */
 const layOutTables = host => {
   for (const box of host.querySelectorAll('.wide')) {
     for (const step of ['stacked', 'tight']) box.classList.toggle(step, isTooWide(box));
-    if (isTooWide(box)) box.setAttribute('tabindex', '0');
+    divideTable(box);
+    box.classList.toggle('broken', isTooWide(box));
   }
 };

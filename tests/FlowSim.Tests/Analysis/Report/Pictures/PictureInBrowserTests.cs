@@ -36,9 +36,7 @@ public sealed class PictureInBrowserTests
             Assert.That(await report.Texts(".main .callout"), Is.Not.Empty.And.None.Empty);
         }
 
-        // The whole table of eight sets is wider than a phone, and scrolls.
-        string[] allowed = study is EightSets ? ["Details, 390 px: hides content: DIV wide stacked tight"] : [];
-        Assert.That((await LayoutTests.Faults(report)).Except(allowed), Is.Empty);
+        Assert.That(await LayoutTests.Faults(report), Is.Empty);
     }
 
     [Test]
