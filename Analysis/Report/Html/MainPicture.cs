@@ -31,7 +31,7 @@ internal sealed class MainPicture(ScenarioResult result, StudyCharts charts, Rec
         if (!charts.Table.Columns.Any(column => column.Levels is [{ Position: not null }, ..])) return null;
         bool isRanked = result is { NamesMetric: true, HasDefaultMetric: false, Curve: null, Decision: { } decision }
             && decision.Ranking.Count(set => set.IsEligible) > 1;
-        return charts.DrawCurves(charts.TellingRows
+        return charts.DrawCurves(ListRows()
             .OrderByDescending(row => !isRanked && row.Kind is RowKind.MissedBound)).FirstOrDefault();
     }
 
@@ -74,8 +74,21 @@ internal sealed class MainPicture(ScenarioResult result, StudyCharts charts, Rec
         if (charts.Table.Columns is [_] && StageBudget.IsRequested(result) && charts.Stages is { } stages)
             return stages;
         // A value under a study's assumptions needs its worst case beside it.
-        IEnumerable<Row> rows = charts.TellingRows.Take(result.Robustness is null ? 1 : 2);
+        IEnumerable<Row> rows = ListRows().Take(result.Robustness is null ? 1 : 2);
         return charts.Drawing.DrawIntervals(rows, only: charts.ScreenColumns) ?? (Chart?)charts.Latency;
+    }
+
+    /// <summary>The rows that the picture may show. Of the stages' gaps, that is the one which the Answer tells of: a
+    /// stall also stops the later stages, and for a little longer.</summary>
+    private IEnumerable<Row> ListRows()
+    {
+        StageStalls? origin = result.Outcomes.SelectMany(sample => sample.Stalls)
+            .Where(stalls => stalls.Longest.IsIndependent).MaxBy(stalls => stalls.Longest.Seconds);
+        if (origin is null) return charts.TellingRows;
+        string name = StallText.NameEvent(origin.Stage, origin.IsPlanned);
+        return charts.TellingRows.FirstOrDefault(row => row.Cells.Any(cell => cell.Event == name)) is { } gap
+            ? charts.TellingRows.Select(row => row.Gravity == gap.Gravity ? gap : row).Distinct()
+            : charts.TellingRows;
     }
 
     /// <summary>Whether a chart may be the main one: it draws a primary metric, or the scenario file names

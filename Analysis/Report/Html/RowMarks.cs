@@ -90,17 +90,17 @@ internal sealed class RowMarks(Table table, Row row, bool isOfChanges = false)
         (Column column, Cell cell) = (table.Columns[index], row.Cells[index]);
         Mark? mark = BuildMark(index, Series.Of(table, column).Colour);
         string text = !isOfChanges ? cell.Text : cell.Change?.Narrow.Text ?? (column.IsBaseline ? "baseline" : "-");
-        ColumnHarm? harm = ColumnHarm.List(table, column).FirstOrDefault();
+        ColumnHarm[] harms = [.. ColumnHarm.List(table, column)];
         return new ChartRow(TableCharts.NameOf(column), text, mark is null ? [] : [mark])
         {
             Badge = cell.Verdict?.Word() ?? "",
             Tone = cell.Verdict switch
             {
-                CellVerdict.Better when harm is null => Tone.Good,
+                CellVerdict.Better when harms is [] => Tone.Good,
                 CellVerdict.Worse => Tone.Bad,
                 _ => Tone.Plain,
             },
-            Problem = harm is null || harm.Code == row.Code ? "" : harm.Text,
+            Problem = harms.FirstOrDefault(harm => harm.Code != row.Code)?.Text ?? "",
         };
     }
 

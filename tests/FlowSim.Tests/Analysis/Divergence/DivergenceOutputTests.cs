@@ -91,7 +91,7 @@ public sealed class DivergenceOutputTests
         Assert.That(Rows("divergence-rates.csv").Where(row => row["measure"] is "runs-halted")
             .Select(row => int.Parse(row["events"], CultureInfo.InvariantCulture)), Is.EqualTo([0, 0, halted]));
         Assert.That(new Generated.ExportedFigure(Text("divergence.svg")).Text,
-            Does.Match(FormattableString.Invariant($"⚠ finalization halted: {halted} of 3")));
+            Does.Match(FormattableString.Invariant($@"rolling (\([^)]*\) )*⚠ finalization halted: {halted} of 3")));
     }
 
     [Test]

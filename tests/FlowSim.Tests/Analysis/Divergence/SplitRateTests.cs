@@ -102,7 +102,7 @@ internal sealed class SplitRateTests
     }
 
     [Test, Long]
-    public void A_late_joiner_with_the_old_image_is_stuck_in_every_report_and_file()
+    public void A_late_joiner_with_the_old_image_is_stuck_in_every_format()
     {
         using Tiny tiny = new(SomeStudy.Text("strategies: hcu, restarts: { every: 5m }, "
             + "joiners: { share: 30%, on-old-image: 100% }", "seeds: 1..2",
@@ -119,7 +119,7 @@ internal sealed class SplitRateTests
         string cell = FormattableString.Invariant($"{stuck} stuck");
         Assert.That((string[])[output, Text("divergence.md"), tiny.Html().GetRawText()],
             Has.All.Contain("got stuck for good").And.All.Contain(cell));
-        Assert.That(Text("divergence.svg"), Does.Contain("Runs with a divergence"));
+        Assert.That(Generated.ExportedFigure.Of(tiny, "divergence").Text, Does.Contain("⚠ nodes got stuck for good"));
         Assert.That(tiny.Call("replay", "--seed", "1", "--views", "5").Output,
             Does.Match(@"STUCK execution-\d+: no work since .*\(case: join at "));
         Assert.That(Text("divergence-cases.csv").Split('\n').Where(row => row.Contains(",stuck,0,0,")),

@@ -59,7 +59,7 @@ public sealed class SubjectTests
         Assert.That(ResultText.Of(result).Conclusion,
             Does.Match("60%[^:]*: finalization stalled for .*, because .* lost its quorum"));
         Assert.That(Printed(result), Does.Not.Contain("halted runs").And.Not.Contain("More seeds"));
-        Assert.That(((Curves)result.Picture()!).Title, Does.StartWith("Longest gap in"));
+        Assert.That(((Curves)result.Picture()!).Title, Does.StartWith("Longest gap in finalization"));
         Assert.That(result.SweepCharts().Select(chart => chart.Title), Has.One.Contain("gap in finalization"));
     }
 
