@@ -160,14 +160,16 @@ public sealed class WatchSessionInBrowserTests
     }
 
     [Test]
-    public async Task A_network_without_nodes_still_has_a_time_axis()
+    public async Task A_network_without_nodes_can_be_drawn_on_every_page()
     {
         await using Meeting meeting = await Meeting.Start(Tiny.Text);
         await meeting.Type("offline", "5");
         IFrame report = meeting.Page.MainFrame.ChildFrames.Single();
-        await report.EvaluateExpressionAsync("chooseTab('Timeline')");
-        Assert.That(await report.EvaluateExpressionAsync<string>("byId('picture').innerHTML"),
-            Does.Contain("halted in 2 of 2").And.Not.Contain("NaN"));
+        Assert.That(await report.EvaluateExpressionAsync<string>("byId('screen').textContent"),
+            Does.Match("halted.*2 of 2"));
+        Assert.That(await report.EvaluateExpressionAsync<string[]>(
+                "page.tabs.map(tab => { chooseTab(tab.title); return byId('picture').innerHTML; })"),
+            Has.None.Contain("NaN"));
     }
 
     /// <summary>A file, the program that watches it from its folder, and a page of 1280 by 800.</summary>

@@ -68,7 +68,7 @@ public sealed class StudyChanceTests
 
         await using IBrowser browser = await Chromium.Start();
         await using OpenReport report = await OpenReport.Open(browser, Path.Combine(tiny.Results, "s.html"), true);
-        await report.ChooseTab("Chances");
+        await report.ChooseTab("Risk");
         Assert.That(await report.Texts("#leaders b"), Is.EqualTo((string[])
             ["usual", "halts 2/2 under breaking", "usual", "halts 2/2 under breaking"]));
         await report.Page.FocusAsync("#chance-0-slider");
