@@ -19,6 +19,9 @@ internal sealed record BoundEvidence
 
     public bool AreAllZero { get; private init; }
 
+    /// <summary>Whether the plan allows no other value than 0 in any run.</summary>
+    public bool IsZeroByConstruction { get; private init; }
+
     /// <summary>Whether every run with a value has that of the worst.</summary>
     public bool AreAlike { get; private init; }
 
@@ -54,6 +57,8 @@ internal sealed record BoundEvidence
             Unknown = checks.Count(run => run.Verdict is BoundVerdict.Unknown && run.Observed.Cause == check.Cause),
             Unjudged = checks.Count(run => run.Observed.IsUnjudgedZero),
             AreAllZero = checks.All(run => run.Observed.Value == 0),
+            IsZeroByConstruction = check.Bound.Than is null
+                && runs.All(run => RatioOfSums.IsZeroByConstruction(run, limit.Metric.Name)),
             AreAlike = checks.All(run => (run.Observed.Value ?? worst) == worst)
                 && endless.All(waits => waits?.Share == never?.Share),
             Never = never,

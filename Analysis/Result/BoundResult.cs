@@ -77,6 +77,9 @@ internal sealed record BoundResult(BoundKey Key, int Entry)
     /// <summary>Whether each run must meet the bound, so that the worst one decides.</summary>
     internal bool AppliesToEachRun => Than is null && (Key is BoundKey.Expect || Check.Bound.ForbidsSymptoms);
 
+    /// <summary>Whether a guaranteed zero meets the bound, so that its statistic needs no interval.</summary>
+    internal bool IsMetByDesign => Verdict is BoundVerdict.Met && !AppliesToEachRun && Evidence.IsZeroByConstruction;
+
     private CensoredValue? JudgedValue
     {
         get

@@ -40,6 +40,9 @@ internal sealed record SampleOutcomes([property: JsonIgnore] FindingScope Scope)
     /// <summary>The symptoms that some run has on its own, even if the other runs make up for them.</summary>
     internal IReadOnlySet<SymptomKind> SymptomsOfSingleRuns { get; private init; } = new HashSet<SymptomKind>();
 
+    /// <summary>The runs off schedule that no finding counts, as the other runs make up for them.</summary>
+    internal int OffsetDrifts { get; private init; }
+
     /// <summary>Why transactions were slow, counted by cause.</summary>
     public IReadOnlyList<WaitCause> WaitCauses { get; private init; } = [];
 
@@ -90,6 +93,8 @@ internal sealed record SampleOutcomes([property: JsonIgnore] FindingScope Scope)
             Unobserved = FindingCodes.ListHidden(sample.Runs),
             AtStake = [.. FindingCodes.ListAtStake(sample.Runs, result.HasByzantineNodes)],
             SymptomsOfSingleRuns = sample.Runs.SelectMany(Symptoms.Alone).Select(found => found.Kind).ToHashSet(),
+            OffsetDrifts = sample.Symptoms.Any(found => found.Kind is SymptomKind.OffSchedule) ? 0
+                : sample.Runs.Count(run => Symptoms.Detect(run).Any(found => found.Kind is SymptomKind.OffSchedule)),
             WaitCauses = [.. WaitCause.FindAll(sample)],
             Stalls = [.. StageStalls.FindAll(sample)],
             ShowsStalls = sample.Runs.All(RunStalls.CanShow),

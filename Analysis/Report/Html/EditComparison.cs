@@ -48,7 +48,8 @@ internal sealed class EditComparison(ScenarioResult result, StudyComparison comp
     {
         Contrast shown = ExposureValues.ForDisplay(result, contrast);
         return result.LabelledMetric(shown.Metric).DisplayName + MetricFormatter.Under(shown, result)
-            + $" {ContrastText.Values(shown).Text}, {ContrastText.Word(shown)}";
+            + $" {ContrastText.Values(shown).Text}"
+            + (ContrastText.VerdictOf(shown) is { } verdict ? $", {verdict.Word()}" : "");
     }
 
     private IEnumerable<(string Edited, string Unedited)> ListPairs() => !result.IsArmStudy ? [(edited, unedited)]

@@ -6,8 +6,6 @@ namespace FlowSim.Analysis.Report;
 /// remarks.</summary>
 internal static class RowLines
 {
-    public const string ByDesign = "by design";
-
     public static IEnumerable<LayoutLine> Of(Row row, Table table)
     {
         bool isWhole = table.Notes is TableNotes.Everything;
@@ -38,7 +36,7 @@ internal static class RowLines
         LayoutCell ValueOf(Cell cell)
         {
             bool saysDesign = cell.IsByDesign && (!hasNote || (row.ShowsChanges && !isWhole));
-            string text = saysDesign ? $"{cell.Text} {ByDesign}" : cell.Text;
+            string text = saysDesign ? $"{cell.Text} {DivergenceValues.ByDesign}" : cell.Text;
 
             // A change is too wide to share its cell. A row that nobody asked for only says which way it differs.
             bool hasVerdict =
@@ -58,7 +56,7 @@ internal static class RowLines
 
     private static string IntervalOf(Cell cell)
     {
-        if (cell.IsByDesign) return ByDesign;
+        if (cell.IsByDesign) return DivergenceValues.ByDesign;
         if (cell.Value is not { } value) return "";
         UnitAt unit = value.Notation.Unit is "%" ? UnitAt.Last : UnitAt.Neither;
         return value.Ends(unit, value.Low < 0 ? " to " : "-")?.Text ?? "";

@@ -110,6 +110,10 @@ internal sealed record Row(string Code, string Label, RowKind Kind, IReadOnlyLis
     /// <summary>The metric behind a row whose code names none; null otherwise.</summary>
     public string? Metric { get; init; }
 
+    /// <summary>Its period, if another row has its metric in the period that matters most. It is then cut before the
+    /// harms.</summary>
+    public Period? SidePeriod { get; init; }
+
     /// <summary>How grave its harm is, the gravest lowest; null if no column has any.</summary>
     public int? Gravity { get; init; }
 

@@ -1,9 +1,9 @@
 namespace FlowSim.Analysis.Report;
 
 /// <summary>Cuts and arranges a table so that it fits some lines of a terminal.</summary>
-/// <remarks>The missed bounds, the first row that was asked for and the gravest harm always stay. Then it keeps as many
-/// columns as it can, those that miss a bound first. Then come the rows that were asked for, their intervals, and
-/// further rows. Harmless columns give way if that shows more harms.</remarks>
+/// <remarks>The missed bounds, the first row that was asked for and the gravest harm always stay. Then it keeps the
+/// columns that miss a bound, every set, the rows that were asked for, further conditions, the intervals, and further
+/// rows. Harmless columns give way if that shows more harms.</remarks>
 internal sealed class TableFit
 {
     /// <summary>So many columns fit side by side, and so never give way to a row.</summary>
@@ -13,9 +13,13 @@ internal sealed class TableFit
     private const int MaxWordLength = 32, HeadLength = 7, TailLength = 10;
 
     private readonly Table whole;
-    private readonly int lines, requiredRows;
+    private readonly int lines, requiredRows, askedRows;
 
-    /// <summary>How many of the first columns do not give way to a row.</summary>
+    /// <summary>How many of the first columns do not give way to a row that was asked for. The others only add
+    /// conditions.</summary>
+    private readonly int mainColumns;
+
+    /// <summary>How many of the first columns do not give way to a harm's row.</summary>
     private readonly int neededColumns;
 
     /// <summary>The rows and the places of the columns, the last of which is cut first.</summary>
@@ -26,17 +30,20 @@ internal sealed class TableFit
     private TableFit(Table whole, Row[] wanted, int lines)
     {
         (this.whole, this.lines) = (whole, lines);
-        Row?[] firsts = [wanted.FirstOrDefault(row => row.Kind is RowKind.Asked),
-            wanted.Where(row => row.Gravity is not null).MinBy(row => row.Gravity)];
+        Row[] asked = Array.FindAll(wanted, row => row is { Kind: RowKind.Asked, SidePeriod: null });
+        Row?[] firsts =
+            [asked.FirstOrDefault(), wanted.Where(row => row.Gravity is not null).MinBy(row => row.Gravity)];
         Row[] required = [.. wanted.Where(row => row.Kind is RowKind.MissedBound).Union(firsts.OfType<Row>())];
-        rows = [.. required.Union(wanted.OrderBy(row => row.Kind))];
+        rows = [.. required.Union(wanted.OrderBy(row => (row.SidePeriod is null ? row.Kind : RowKind.Harm,
+            row.SidePeriod)))];
         requiredRows = Math.Max(1, required.Length);
-        columns = OrderColumns(required);
+        askedRows = rows.Take(requiredRows).Union(asked).Count();
+        (columns, mainColumns) = OrderColumns(required);
         int[] references = [.. FindReferences(columns)];
 
         // The harmless levels of a sweep or map show where harm begins.
         int last = Array.FindLastIndex(columns, i => references.Contains(i) || whole.Columns[i].Levels.Count > 0
-            || wanted.Any(row => row.Cells[i].Severity > 0));
+            || HasHarm(i));
         neededColumns = Math.Max(last + 1, Math.Min(FewColumns, columns.Length));
     }
 
@@ -67,9 +74,10 @@ internal sealed class TableFit
             word.Length > MaxWordLength ? $"{word[..HeadLength]}...{word[^TailLength..]}" : word));
     }
 
-    /// <summary>The worst column of each required row, those that miss a bound, the baseline and the leader, and then
-    /// the gravest.</summary>
-    private int[] OrderColumns(Row[] required)
+    /// <summary>The main columns are the worst of each required row, those that miss a bound, the baseline and the
+    /// leader, and every set under the first condition. The gravest of the others follow, and then whole conditions.
+    /// </summary>
+    private (int[] Order, int Main) OrderColumns(Row[] required)
     {
         IEnumerable<int> all = Enumerable.Range(0, whole.Columns.Count);
         IOrderedEnumerable<int> byHarm = all.OrderBy(_ => 0);
@@ -84,13 +92,18 @@ internal sealed class TableFit
         int[] gravest = [.. byHarm.ThenBy(i => whole.Columns[i].Place)];
         IEnumerable<int> worst = required.Where(row => row.Cells.Any(cell => cell.Severity > 0))
             .Select(row => gravest.MaxBy(i => row.Cells[i].Severity));
-        return [.. worst.Union(gravest.Where(MissesBound)).Union(FindReferences(gravest)).Union(gravest)];
+        int[] main = [.. worst.Union(gravest.Where(MissesBound)).Union(FindReferences(gravest))
+            .Union(gravest.Where(i => whole.Columns[i].Condition == whole.Columns[0].Condition))];
+        IEnumerable<int> byCondition = gravest.GroupBy(i => whole.Columns[i].Condition).SelectMany(same => same);
+        return ([.. main.Union(gravest.Where(HasHarm)).Union(byCondition)], main.Length);
     }
 
     private IEnumerable<int> FindReferences(int[] places) => places.Where(i => whole.Columns[i].IsBaseline).Take(1)
         .Concat(places.Where(i => whole.Columns[i].Place is 0).Take(1));
 
     private bool MissesBound(int column) => rows.Any(row => row.Cells[column].MissesBound);
+
+    private bool HasHarm(int column) => rows.Any(row => row.Cells[column].Severity > 0);
 
     private Table Choose()
     {
@@ -109,8 +122,8 @@ internal sealed class TableFit
     {
         HashSet<Column> needed = [.. columns.Take(neededColumns).Select(i => whole.Columns[i])];
         HashSet<Column> allowed = [.. columns.Take(columnLimit).Select(i => whole.Columns[i])];
+        HashSet<Column> main = [.. columns.Take(mainColumns).Select(i => whole.Columns[i])];
         int essential = rows.Count(row => row.Kind <= RowKind.Harm);
-        int asked = rows.Take(requiredRows).Union(rows.Where(row => row.Kind is RowKind.Asked)).Count();
         bool isGrid = whole.Columns.DistinctBy(column => column.Group).Count() > 1
             && whole.Columns.DistinctBy(column => (column.Group, column.Heading)).Count() == whole.Columns.Count;
         IEnumerable<Table?> candidates =
@@ -121,21 +134,36 @@ internal sealed class TableFit
         return candidates.OfType<Table>().MaxBy(Worth) ?? Cut(whole with { Notes = TableNotes.None }, requiredRows, 1);
 
         // Stacked notes are harder to read across, so they must buy more than a row.
-        ((int, int, int), int, bool, bool, int, bool, int) Worth(Table table) => (
-            (-table.CutMisses, table.Columns.Count(needed.Contains), table.Columns.Count(allowed.Contains)),
-            Math.Min(table.Rows.Count, asked),
+        ((int, (int, int), int, (int, int)), bool, bool, int, bool, int) Worth(Table table) => (
+            (-table.CutMisses, CountColumns([.. table.Columns.Where(main.Contains)]),
+                Math.Min(table.Rows.Count, askedRows), CountColumns(table.Columns)),
             table.Notes > TableNotes.None, table.Arrangement is not Arrangement.RowsAcrossStacked,
             Math.Min(table.Rows.Count, essential),
             table.Arrangement is Arrangement.ColumnsAcross, table.Rows.Count);
+
+        (int, int) CountColumns(IReadOnlyList<Column> shown) =>
+            (shown.Count(needed.Contains), shown.Count(allowed.Contains));
     }
 
     /// <summary>The most that fits in a form; null if even the required rows of one column do not.</summary>
     private Table? Fill(Table form, int columnLimit)
     {
-        int columnCount = FindMost(0, columnLimit, count => Fits(Cut(form, requiredRows, count)));
+        int rowCount = requiredRows, columnCount = 0;
+        AddColumns(Math.Min(mainColumns, columnLimit));
         if (columnCount == 0) return null;
-        int rowCount = FindMost(requiredRows, rows.Length, count => Fits(Cut(form, count, columnCount)));
+        if (columnCount == mainColumns && mainColumns < columnLimit)
+        {
+            AddRows(askedRows);
+            AddColumns(columnLimit);
+        }
+
+        AddRows(rows.Length);
         return Cut(form, rowCount, columnCount);
+
+        void AddRows(int limit) => rowCount = FindMost(rowCount, limit, count => Fits(Cut(form, count, columnCount)));
+
+        void AddColumns(int limit) =>
+            columnCount = FindMost(columnCount, limit, count => Fits(Cut(form, rowCount, count)));
     }
 
     /// <summary>The largest count that fits, or else the lowest.</summary>

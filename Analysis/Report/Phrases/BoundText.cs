@@ -201,6 +201,7 @@ internal static class BoundText
         if (estimate.Runs < bound.Runs) text += Invariant($" over {estimate.Runs} of {RunsText(bound)}");
         else if (!isLimit) text += $" over {RunsText(bound)}";
         if (!isLimit) return text;
+        if (bound.IsMetByDesign) return $"{text} {DivergenceValues.ByDesign}";
         // A limit of 0 is met by its runs, whatever the interval.
         if (bound.Verdict is BoundVerdict.Met && estimate.High > bound.Max)
             return $"{text}, and none of {RunsText(bound)} is above 0";

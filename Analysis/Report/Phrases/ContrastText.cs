@@ -36,7 +36,7 @@ internal static class ContrastText
         _ => null,
     };
 
-    /// <summary>A comparison's verdict or, without one, what the values do.</summary>
+    /// <summary>For a sentence on a gain or loss: its verdict or, without one, what the values do.</summary>
     public static string Word(Contrast change) => VerdictOf(change)?.Word() ?? change switch
     {
         { Verdict: VerdictKind.NotMeasured } => "not measured",
@@ -44,23 +44,20 @@ internal static class ContrastText
         _ => (change.IsSignificant ? "" : "likely ") + (IsHigher(change) ? "higher" : "lower"),
     };
 
-    /// <summary>The verdict's word, with the agreeing pairs of runs if it is significant, as in <c>worse in
-    /// 10/10</c>.</summary>
-    public static string Verdict(Contrast contrast)
+    /// <summary>The verdict on a set against the baseline, with the agreeing pairs of runs if it is significant, as in
+    /// <c>worse in 10/10</c>; null if there is none.</summary>
+    public static string? Verdict(ComparedMetric metric, PairedVerdict verdict)
     {
-        if (!contrast.IsSignificant || MedianOpposesMean(contrast)) return Word(contrast);
-        int agreeing = contrast.MeanDifference > 0 ? contrast.Higher : contrast.Lower;
-        return Invariant($"{Word(contrast)} in {agreeing}/{contrast.Pairs}");
+        var change = Contrast.WithBaseline(metric, verdict);
+        if (WhyUncompared(verdict) is not null || VerdictOf(change) is not { } shown) return null;
+        if (!change.IsSignificant || MedianOpposesMean(change)) return shown.Word();
+        int agreeing = change.MeanDifference > 0 ? change.Higher : change.Lower;
+        return Invariant($"{shown.Word()} in {agreeing}/{change.Pairs}");
     }
 
-    /// <summary>The verdict on a set against the baseline, or the reason why there is none.</summary>
-    public static string Verdict(ComparedMetric metric, PairedVerdict verdict) => verdict switch
-    {
-        { IsUnpaired: true } => Unpaired,
-        { IsUntested: true } => NotTested,
-        { IsDiluted: true } => "unequal periods",
-        _ => Verdict(Contrast.WithBaseline(metric, verdict)),
-    };
+    /// <summary>The cell of a set without a verdict, with the reason if it could not be compared.</summary>
+    public static string WithoutVerdict(PairedVerdict verdict) =>
+        WhyUncompared(verdict) is { } why ? $"- ({why})" : "-";
 
     /// <summary>A verdict's colour. A worse value is only emphasized, as red is for problems.</summary>
     public static Tone ToneOf(Contrast? contrast) => (contrast is null ? null : AsReported(contrast))?.Verdict switch
@@ -127,6 +124,14 @@ internal static class ContrastText
         return Invariant($"{contraryPairs} of {contrast.Pairs} seeds went the other way ")
             + Say($"{UpperBound(contraryPairs, contrast.Pairs)}.{noteOnMeans}");
     }
+
+    private static string? WhyUncompared(PairedVerdict verdict) => verdict switch
+    {
+        { IsUnpaired: true } => Unpaired,
+        { IsUntested: true } => NotTested,
+        { IsDiluted: true } => "unequal periods",
+        _ => null,
+    };
 
     /// <summary>The one-sided Clopper-Pearson limit on a share of pairs, in parentheses.</summary>
     private static RichText UpperBound(int events, int pairs) =>

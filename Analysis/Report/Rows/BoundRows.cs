@@ -33,6 +33,7 @@ internal static class BoundRows
         return cell with
         {
             Text = cell.Text is "" ? verdict : $"{cell.Text}, {verdict}",
+            IsByDesign = check.IsMetByDesign,
             Severity = (int)check.Verdict,
             MissesBound = check.Verdict is BoundVerdict.Missed,
             Tone = check.Verdict is BoundVerdict.Missed ? Tone.Bad : Tone.Plain,

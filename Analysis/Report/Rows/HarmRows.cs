@@ -51,8 +51,13 @@ internal sealed class HarmRows(Outcomes outcomes, ColumnSource[] columns)
             int judged = CountJudgedRuns(finding, scope);
             if (!counts.TryGetValue(scope, out RunCount? count))
             {
-                bool isHidden = result.OutcomesOf(scope)?.Unobserved.Contains(finding.Code) is true;
-                if (judged == 0 || isHidden) return Cell.Unknown;
+                SampleOutcomes? sample = result.OutcomesOf(scope);
+                if (judged == 0 || sample?.Unobserved.Contains(finding.Code) is true) return Cell.Unknown;
+                if (finding.Rule.Symptom is SymptomKind.OffSchedule && sample is { OffsetDrifts: > 0 })
+                {
+                    Cell drifts = ShareOfRuns(sample.OffsetDrifts, judged);
+                    return drifts with { Text = $"not on average ({drifts.Text})" };
+                }
 
                 // As a column's worst cell, it holds for all strata, whose runs do not add up.
                 return result.RareCause is null ? ShareOfRuns(0, judged) : new Cell("none");

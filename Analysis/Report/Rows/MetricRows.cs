@@ -37,6 +37,7 @@ internal sealed class MetricRows(ScenarioResult result, ColumnSource[] columns)
             if (!isNamed && row.Cells.All(cell => cell == Cell.Empty)) continue;
             RowKind kind = candidates.Contains(metric) && Differs(row) ? RowKind.Differing : RowKind.Detail;
             row = row with { Label = LabelOf(metric), Kind = isAsked ? RowKind.Asked : kind, Range = RangeOf(metric) };
+            if (isAsked && !isNamed) row = row with { SidePeriod = FindSidePeriod(metric) };
             foreach (Row next in ListWithSideRows(row)) yield return next;
         }
     }
@@ -51,6 +52,15 @@ internal sealed class MetricRows(ScenarioResult result, ColumnSource[] columns)
         if (result.AsksVerdict) return choice.ListAsked();
         bool isAboutRisk = result is { Subject: AnswerSubject.Risk, IsArmStudy: true, Seeds: > 1 };
         return isAboutRisk ? [CountedRate.DivergedRuns.Metric] : [];
+    }
+
+    /// <summary>A release's impact is its latency after the rollout, or during it if all runs end first.</summary>
+    private Period? FindSidePeriod(string metric)
+    {
+        if (result.Subject is not AnswerSubject.Impact || PeriodMetrics.Find(metric)?.Period is not { } period)
+            return null;
+        bool endsFirst = SamplePeriods.FindAll(result).All(sample => sample.LacksPeriodAfterRecovery);
+        return period == (endsFirst ? Period.During : Period.After) ? null : period;
     }
 
     private string LabelOf(string metric)

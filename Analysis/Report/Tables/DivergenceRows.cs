@@ -42,10 +42,10 @@ internal static class DivergenceRows
 {
     /// <summary>Describes a rate that is zero because no node could diverge. The assumption must always go with
     /// it.</summary>
-    public const string ByConstruction = $"{RowLines.ByDesign}, assuming no bug";
+    public const string ByConstruction = $"{DivergenceValues.ByDesign}, assuming no bug";
 
     /// <summary>The cell for such a zero.</summary>
-    public const string Zero = $"0 {RowLines.ByDesign}";
+    public const string Zero = $"0 {DivergenceValues.ByDesign}";
 
     /// <summary>
     /// Replaces the divergence rate of nodes on the old version when it would duplicate the rate of upgraded nodes.

@@ -61,7 +61,7 @@ internal sealed class ResultCells(ScenarioResult result)
         RichText interval = share.Ends(UnitAt.Last, "-") is { } ends ? Say($" ({ends})") : "";
         RichText words = (count.Censored > 0 ? "at least " : "") + counts;
         if (count is { Events: 0, Censored: > 0 }) words = $"an unknown number of {count.Total}";
-        return new KeyCell(isZeroByConstruction ? Say($"{counts} {RowLines.ByDesign}")
+        return new KeyCell(isZeroByConstruction ? Say($"{counts} {DivergenceValues.ByDesign}")
             : share.MarkBound(counts) + interval)
         {
             Value = share,

@@ -6,6 +6,8 @@ namespace FlowSim.Analysis.Report;
 /// <summary>Computes how many nodes of an arm (one set under one condition) diverged per upgrade.</summary>
 internal static class DivergenceValues
 {
+    public const string ByDesign = "by design";
+
     /// <summary>
     /// The role to report: the main role if it diverged, otherwise the role with the most diverged nodes.
     /// </summary>

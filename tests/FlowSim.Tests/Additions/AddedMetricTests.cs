@@ -46,7 +46,7 @@ public sealed class AddedMetricTests
             Assert.That(File.ReadAllText(sources.PathOf("results/metric/tiny/summary.md")),
                 Does.Match(@"\| first-block +\| s +\| \d\.\d{3} "));
             Assert.That(sources.Run("compare", "metric.yaml", "--scenario", "tiny", "--metrics", "first-block").Output,
-                Does.Match(@"\| first-block +\| s +\| ±0.25 s +\| lower is better \|\n.*\n.*\| identical +\|"));
+                Does.Match(@"\| first-block +\| s +\| ±0.25 s +\| lower is better \|\n.*\n.*\| - +\|\n"));
             Assert.That(sources.Run("run", "metric.yaml", "--scenario", "cells", "--workers", "1").Output,
                 Does.Match(@"\n  early +2/2 met\n"));
         }

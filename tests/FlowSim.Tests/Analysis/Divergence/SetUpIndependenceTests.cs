@@ -73,7 +73,7 @@ public sealed class SetUpIndependenceTests
         bool namesPeriod = second.Table.Caption.Contains($"for {PeriodText.Length(second.Result.Divergence!)}");
         IEnumerable<string> headings =
             from row in second.Table.MetricRows()
-            where MetricCatalogue.Nameable.Any(metric => metric.Name == row.Code && metric.IsWindowMetric)
+            where MetricCatalogue.Nameable.Any(metric => metric.Name == row.Code)
             where row.Cells[0].Value is not null
                 && !(namesPeriod && PeriodText.Over(second.Result, row.Code) is not "")
             select MetricCatalogue.Named(ExposureValues.ForDisplay(second.Result, row.Code)).DisplayName;

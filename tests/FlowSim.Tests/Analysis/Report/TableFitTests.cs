@@ -94,6 +94,34 @@ public sealed class TableFitTests
     }
 
     [Test]
+    public void Further_periods_of_a_metric_give_way_to_harms()
+    {
+        Table grid = Grid(1, 6,
+        [
+            ("before", RowKind.Asked, null, null), ("during", RowKind.Asked, null, null),
+            ("after", RowKind.Asked, null, null), ("halt", RowKind.Harm, 1, 0), ("gap", RowKind.Harm, 6, 1),
+        ]);
+        Row[] rows = [grid.Rows[0] with { SidePeriod = Period.Before },
+            grid.Rows[1] with { SidePeriod = Period.During }, .. grid.Rows.Skip(2)];
+
+        Assert.That(TableFit.Fit(grid with { Rows = rows }, 6)!.Rows.Select(row => row.Code),
+            Is.EqualTo(["before", "after", "halt", "gap"]));
+    }
+
+    [Test]
+    public void Every_set_and_named_metric_stays_before_further_conditions()
+    {
+        Table grid = Grid(9, 4,
+            [.. Enumerable.Range(0, 4).Select(i => ($"a-long-name-{Text(i)}", RowKind.Asked, (int?)null, (int?)null))]);
+        Column[] columns =
+            [.. grid.Columns.Select((column, i) => column with { Condition = column.Group, Place = i % 4 })];
+        Table fitted = TableFit.Fit(grid with { Columns = columns }, 12)!;
+
+        Assert.That(fitted.CutRows, Is.Zero);
+        Assert.That(fitted.Columns.Take(4), Is.EqualTo(columns.Take(4)));
+    }
+
+    [Test]
     public void Long_names_are_shortened_before_a_column_is_cut()
     {
         Table grid = Grid(6, 3, [("asked", RowKind.Asked, null, null)]);

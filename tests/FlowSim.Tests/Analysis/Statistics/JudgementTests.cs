@@ -192,7 +192,7 @@ public sealed class JudgementTests
             Assert.That(ClaimOf(runs, new Margin(0.01, true)), Is.EqualTo(VerdictKind.Worse));
             Assert.That(end.Verdict, Is.EqualTo(VerdictKind.Incomplete), "a seed lacks it in the baseline");
             Assert.That(CompareTable.VerdictText(Of(runs, "epoch-end-error"), end),
-                Is.EqualTo("censored: 1 seed not measured in both"));
+                Is.EqualTo("unknown: 1 seed not measured in both"));
             // |−0.3| − |0.2|: distances from 0.
             Assert.That(end.Difference!.Value, Is.EqualTo(0.1).Within(1e-12));
             Assert.That(Of(runs, "block-rate").Others[0].Verdict, Is.EqualTo(VerdictKind.NotMeasured));
@@ -211,7 +211,7 @@ public sealed class JudgementTests
         ComparedMetric end = Of(runs, "epoch-end-error");
         Assert.That(end.Others[0].Verdict, Is.EqualTo(VerdictKind.Incomplete));
         Assert.That(CompareTable.VerdictText(end, end.Others[0]),
-            Is.EqualTo("censored: 2 seeds not measured in both"));
+            Is.EqualTo("unknown: 2 seeds not measured in both"));
     }
 
     internal static Measurement Run(string set, ulong seed, double finality, double? endError)

@@ -32,7 +32,7 @@ public sealed class BeginningTests
         PlannedRun first = Plan.Of(ShippedFile.Load($"Scenarios/Templates/{kind}.yaml"))[0];
         (code, string answer, error) = Call(["run", path, "--out", files.PathOf("results"), .. PartOf(kind, first)]);
         Assert.That((code, WithoutFlowGoNotes(error)), Is.EqualTo((ExitCode.Ok, "")));
-        OneScreen.AssertFits(answer, path, files.PathOf("results"));
+        OneScreen.AssertFits(answer, path);
         Assert.That(FindingCatalogue.All.Select(rule => rule.Code), Is.SupersetOf(OfSetUp));
         IEnumerable<string> codes =
             from result in Directory.GetFiles(files.PathOf("results"), "result.json", SearchOption.AllDirectories)

@@ -91,7 +91,7 @@ public sealed class LibraryTests
             int code = CommandLine.Run(["run", path, "--scenario", scenario, "--seed", seed, "--workers", "1",
                 "--out", results], output, error);
             Assert.That(code, Is.Zero, error.ToString() + output);
-            OneScreen.AssertFits(output.ToString(), path, results);
+            OneScreen.AssertFits(output.ToString(), path);
             if (Documented.GetValueOrDefault(scenario) is { } said) Assert.That(output.ToString(), Does.Match(said));
             Scenario run = ShippedFile.Load(path).Scenarios
                 .Single(s => string.Equals(s.Name, scenario, StringComparison.Ordinal));

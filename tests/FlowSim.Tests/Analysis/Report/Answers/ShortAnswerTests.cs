@@ -67,6 +67,16 @@ public sealed class ShortAnswerTests
     }
 
     [Test]
+    public void The_next_command_stays_on_one_line()
+    {
+        string command = "flowsim run" + string.Concat(Enumerable.Repeat(" --set long", 12));
+        using StringWriter text = new();
+        new AnswerWriter(ProseWriter.For(text, 40), 40).Write(new AnswerParts("s", [], [], null, [],
+            [new("Next", command)]));
+        Assert.That(text.ToString(), Does.EndWith($"\nNext: {command}\n"));
+    }
+
+    [Test]
     public void Many_sets_fit_the_terminal_without_their_descriptions([Values(40, 80, 100)] int columns)
     {
         string text = string.Join(' ', Enumerable.Repeat("long", 30));

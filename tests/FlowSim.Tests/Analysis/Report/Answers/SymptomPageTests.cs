@@ -96,14 +96,14 @@ public sealed class SymptomPageTests
             .And.Contain($"unlike with '{all[0].Name}'"));
     }
 
-    [TestCase(1.5, "better"), TestCase(3, "worse")]
+    [TestCase(1.5, ", better"), TestCase(3, ", worse"), TestCase(2, "")]
     public void The_line_of_an_edit_is_about_its_set_although_another_leads(double latency, string verdict)
     {
         Measurement[][] sets = [.. (((string Name, double Value)[])[("base", 2), ("best", 1), ("mine", latency)])
             .Select(set => Runs(set.Name, 40, seed => [(P50, set.Value + 0.002 * seed)]))];
         StudyComparison comparison = Judged([P50], sets);
         Assert.That(new EditComparison(SetEvaluation.Evaluate(comparison), comparison, "mine", "base").Describe(),
-            Has.One.Items.And.One.Match($"^mine vs base: median finality latency .*, {verdict}.$"));
+            Has.One.Items.And.One.Match($"^mine vs base: median finality latency [^,]*{verdict}.$"));
     }
 
     private static Measurement[] Sick(string set, double latency, Health health) =>

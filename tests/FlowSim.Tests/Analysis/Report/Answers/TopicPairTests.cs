@@ -1,4 +1,6 @@
 using System.Text.Json;
+using System.Text.RegularExpressions;
+using FlowSim.Tests.Generated;
 
 namespace FlowSim.Tests.Answers;
 
@@ -125,17 +127,23 @@ public sealed class TopicPairTests
         ComposedAnswer answer = ResultText.Of(result);
         foreach ((string format, string text) in Formats(result))
         {
-            // The screen leaves some topics to the details, and counts the lines of the others that do not fit.
             bool isShort = format is "short";
-            string orCount = isShort ? @"|--details has \d+ more line" : "";
             foreach (Topic topic in pair.Except(isShort ? OnlyInDetails : []))
-                Assert.That(text, Does.Match(Topics[topic].Words + orCount), $"{topic} in {format}");
+            {
+                // The screen may only count a topic whose own claim moved to the details.
+                string words = Topics[topic].Words;
+                bool mayCount = isShort && answer.Details.Any(claim => Regex.IsMatch(Wording.Flat(claim), words));
+                Assert.That(text, Does.Match(mayCount ? $@"{words}|--details has \d+ more line" : words),
+                    $"{topic} in {format}");
+            }
+
             foreach (AnswerClaim claim in answer.Claims.Where(own => own.Section < Section.Assumptions))
                 Assert.That(text, Does.Contain(Wording.Flat(claim.Sentence)), format);
 
             // An assumption is printed as a clause, without its capital and its full stop.
-            foreach (AnswerClaim claim in answer.ClaimsIn(Section.Assumptions).Take(isShort ? 1 : int.MaxValue))
-                Assert.That(text, Does.Contain(claim.Sentence[1..^1]), format);
+            int missing = answer.ClaimsIn(Section.Assumptions).Count(claim => !text.Contains(claim.Sentence[1..^1]));
+            Match count = Regex.Match(isShort ? text : "", @"; (\d+) more in --details\.");
+            Assert.That(count.Success ? count.Groups[1].Value : "0", Is.EqualTo(Choices.Text(missing)), format);
         }
     }
 
@@ -146,6 +154,15 @@ public sealed class TopicPairTests
         Assert.That(ResultText.Of(result).Answer, Does.Match(
             "^The scenario passes.*No verdict: .*were not sealed.*Compression may bias this.*had node outages"));
         Assert.That(result.InDetails(), Has.Some.StartWith("After the rollout"));
+    }
+
+    [Test, Long]
+    public void One_period_of_each_latency_outranks_the_harms()
+    {
+        IEnumerable<Period?> periods = Studies[1].Value.Whole().Rows
+            .Where(row => row is { Kind: RowKind.Asked, SidePeriod: null })
+            .Select(row => PeriodMetrics.Find(row.Code)?.Period);
+        Assert.That(periods.OfType<Period>().Distinct(), Is.EqualTo([Period.After]));
     }
 
     [Test, Long]

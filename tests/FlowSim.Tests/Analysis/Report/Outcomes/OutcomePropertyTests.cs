@@ -70,12 +70,14 @@ public sealed class OutcomePropertyTests
                let sizes = TextSearch.Pattern(pattern).Matches(result.Answer).Select(told => told.Groups["size"].Value)
                where sizes.Any()
                let worst = sizes.MaxBy(size => PrintedNumber.In(size)[0].Value)!
-               where !story.Contains(worst) && !HasLarger(pattern, worst)
+               where !story.Contains(worst) && !(HasLarger(pattern, worst) && IsInStoryOfSet(worst))
                select $"{pattern}: {story}";
 
         // A set's line has only its gravest outcomes, so the worst figure of a kind may be in the table alone.
         bool HasLarger(string pattern, string size) => TextSearch.Pattern(pattern).Matches(story)
             .Any(told => PrintedNumber.In(told.Groups["size"].Value)[0].Value > PrintedNumber.In(size)[0].Value);
+
+        bool IsInStoryOfSet(string size) => result.Sets.Any(set => Explain(tiny, "--set", set).Contains(size));
     }
 
     /// <summary>The fates that the run's course contradicts. Another observer records that.</summary>

@@ -66,5 +66,26 @@ public sealed class RowTests
         Assert.That(result.Whole().RowOf("schedule-recovery").Cells[0].Text, Is.EqualTo("17 s, 2 of 5 unrecovered"));
     }
 
+    [Test, Long]
+    public void A_drift_that_other_runs_make_up_is_still_counted() => Assert.That(
+        OnMainnet("nodes: { consensus: 10, collection: 0, execution: 0, verification: 0, access: 0 }",
+            "seeds: 17..22, duration: 5m", "faults: [{ crash: { role: consensus, count: 2 }, during: 0s.. }]",
+            "sets: [{ name: shipped }, { name: fast, epoch: { target-view-time: 300ms } }]")
+            .Screen().RowOf("off-schedule").Texts(),
+        Is.EqualTo(["not on average (1 of 6)", "6 of 6"]));
+
+    [Test, Long]
+    public void A_limit_that_is_met_by_design_has_no_interval()
+    {
+        Table table = OnMainnet(Roles, "seeds: 1..2, pipeline: { workload: { rate: 0.5 } }",
+            "limits: [{ metric: diverged-execution-share, max: 5% }]",
+            "upgrade-study: { strategies: [protocol-version], rollout: { waves: 1, over: 60s } }").Whole();
+        Assert.That(RowLines.Of(table.RowOf("limits:0"), table).Last().Cells[0].Text, Does.EndWith("by design"));
+    }
+
+    private static ScenarioResult OnMainnet(params string[] keys) => Simulate.Yaml(
+        $"{{ format: 2, scenarios: [{{ name: s, question: Why, profile: mainnet-2026, {string.Join(", ", keys)} }}] }}")
+        .Scenarios[0];
+
     private static ScenarioResult Run(params string[] keys) => Simulate.Yaml(Text(keys)).Scenarios[0];
 }

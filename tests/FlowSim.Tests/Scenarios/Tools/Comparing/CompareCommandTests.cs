@@ -45,7 +45,7 @@ public sealed class CompareCommandTests
             string chosen = tiny.Call("compare", "--metrics", "lost-views,block-rate").Output;
             Assert.That(chosen, Does.Contain("tiny: sets compared with base"));
             Assert.That(chosen, Does.Match(@"\| lost-views .*\| ±2 per 1000 +\| lower is better +\|\n"
-                + @"\|   base .*\n\|   slow .*\| identical +\|\n"));
+                + @"\|   base .*\n\|   slow .*\| - +\|\n"));
             Assert.That(chosen, Does.Match(@"\| ±1 % +\| higher is better \|"));
             Assert.That(tiny.DerivedFiles().Keys,
                 Is.EqualTo(new[] { "all-runs.csv", "compare.csv", "compare.md", "estimates.csv", "result.json" }));
