@@ -13,7 +13,10 @@ internal static class Composer
         Outcomes outcomes = new(result, answer.Findings), withControl = outcomes.WithControl();
         IEnumerable<string> errors = answer.Findings.Where(finding => finding.Severity is FindingSeverity.Error)
             .Select(finding => finding.Line);
-        return new AnswerParts(answer.Title, [.. errors], answer.Lines, AnswerTable.Build(source, result, withControl),
+        Table? table = AnswerTable.Build(source, result, withControl);
+        if (table is not null && source.Curve is { SeeksThresholds: true } curve)
+            table = new ThresholdTable(source, curve, table).Build();
+        return new AnswerParts(answer.Title, [.. errors], answer.Lines, table,
             AssumedText.Summarize(result), Next: [new("Next", NextSteps.Command(result, answer))])
         {
             Warnings = [.. outcomes.All.Where(finding => IsAboutStudy(finding) && !IsInAnswer(finding, result))

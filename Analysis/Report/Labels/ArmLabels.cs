@@ -71,6 +71,7 @@ internal sealed class ArmLabels
             Inputs = [.. result.Unchanged.Inputs.Select(input => input.Kind is not VariedKind.Set ? input
                 : input with { Name = Relabel(input.Name), Reference = RelabelOrNull(input.Reference) })],
         },
+        Curve = result.Curve?.WithSetLabels(Relabel),
         Decision = Relabel(result.Decision),
         BestInFlowGo = Relabel(result.BestInFlowGo),
         Downtime = result.Downtime is not { } downtime ? null : downtime with

@@ -13,7 +13,7 @@ internal sealed class CurveText(ScenarioResult result)
     private readonly LimitRange limitRange = new(result);
 
     /// <summary>A sweep of the environment.</summary>
-    public AnswerContent Describe(SweepCurve curve) => WithTrends(new CurveVerdicts(result).Describe(curve))
+    public AnswerContent Describe(SweepCurve curve) => JudgeLevels(curve)
         + new AnswerContent
         {
             Reasons = [new UnjudgedLevels(result).Describe()],
@@ -67,6 +67,15 @@ internal sealed class CurveText(ScenarioResult result)
             ? "{ metric: epoch-end-error, within: 1s }"
             : "{ metric: tx-seal-p50, max: 15s }";
         return $"To see which sizes these settings support, add 'limits', such as {example}.";
+    }
+
+    /// <summary>A level's verdict covers all conditions at once, so the harshest one would rule out every set. Beside
+    /// thresholds by condition, it is therefore a detail, and only for metrics that the file names.</summary>
+    private AnswerContent JudgeLevels(SweepCurve curve)
+    {
+        AnswerContent byLevel = WithTrends(new CurveVerdicts(result).Describe(curve));
+        if (!curve.SeeksThresholds) return byLevel;
+        return new() { Details = result.HasDefaultMetric ? [] : [.. byLevel.Verdict, .. byLevel.Extras] };
     }
 
     /// <summary>The verdicts or else the trends, beginning with the metrics that the file names. If it has only limits,

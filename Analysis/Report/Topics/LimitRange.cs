@@ -29,7 +29,11 @@ internal sealed class LimitRange(ScenarioResult result)
         .ThenByDescending(checks => checks.Count(bound => bound.Verdict is not BoundVerdict.Met))
         .First().First();
 
-    private bool HasSeveralLimits => limitsBySet.SelectMany(set => set).DistinctBy(bound => bound.Entry).Skip(1).Any();
+    /// <summary>For instance <c>the limit on p99 finality latency</c>.</summary>
+    public string Subject =>
+        HasSeveralLimits ? "the limits" : $"the limit on {LabelOf(BindingLimit)}{BoundText.NamePeriod(BindingLimit)}";
+
+    public bool HasSeveralLimits => limitsBySet.SelectMany(set => set).DistinctBy(bound => bound.Entry).Skip(1).Any();
 
     /// <summary>Whether the text gives a set's verdict.</summary>
     public bool Mentions(string set) => Lines.Any(line => line.Points.Any(point => point.Set == set));
@@ -37,8 +41,7 @@ internal sealed class LimitRange(ScenarioResult result)
     /// <summary>The sentences for all lines of the sweep. Lines with the same verdicts share theirs.</summary>
     public string Text()
     {
-        string subject = HasSeveralLimits ? "The limits" : $"The limit on {LabelOf(BindingLimit)}"
-            + BoundText.NamePeriod(BindingLimit);
+        string subject = MetricFormatter.Capitalized(Subject);
         string factorName = new LevelNames(result).Key;
         var linesByVerdicts =
             Lines.GroupBy(line => string.Join("; ", Clauses(line.Points, factorName: null))).ToArray();

@@ -21,7 +21,8 @@ internal sealed class OutcomeAnswer(Outcomes outcomes, AnswerContent verdict)
     {
         if (result.AsksVerdict && verdict.Verdict.Any(line => line is not null))
         {
-            Fact[] problems = [.. new HarmFacts(outcomes).List().Where(IsProblem).Where(IsUncounted)];
+            Fact[] problems = [.. new HarmFacts(outcomes).List().Where(IsProblem).Where(IsUncounted)
+                .Where(fact => fact.IsFatal || !IsPastThreshold(fact.Scope))];
             return new() { Outcomes = [.. Describe(new OutcomeComparison(outcomes, problems))] };
         }
 
@@ -104,6 +105,10 @@ internal sealed class OutcomeAnswer(Outcomes outcomes, AnswerContent verdict)
     private bool IsUncounted(Fact fact) => fact.Finding is not { IsLate: false } finding
         || !verdict.CountedProblems.Contains(finding.Code)
         || finding.Occurrences.Any(found => HaltFindings.LabelIfNotPermanent(found) is not null);
+
+    /// <summary>Whether the verdict has ruled a level out, so that its lesser harms change nothing.</summary>
+    private bool IsPastThreshold(FindingScope scope) => result.Curve is { SeeksThresholds: true } curve
+        && curve.IsPastThreshold(scope.Set, scope.Condition ?? result.Conditions[0]);
 
     private bool IsProblem(Fact fact) => fact.Finding switch
     {

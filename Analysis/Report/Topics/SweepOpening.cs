@@ -7,8 +7,11 @@ namespace FlowSim.Analysis.Report;
 internal static class SweepOpening
 {
     /// <summary>Null unless the sweep has limits.</summary>
-    public static AnswerContent? Describe(ScenarioResult result) =>
-        new LimitRange(result) is { Applies: true } range ? new() { Verdict = [range.Text()] } : null;
+    public static AnswerContent? Describe(ScenarioResult result)
+    {
+        if (result.Curve is { SeeksThresholds: true } curve) return new ThresholdTopic(result, curve).Describe();
+        return new LimitRange(result) is { Applies: true } range ? new() { Verdict = [range.Text()] } : null;
+    }
 
     /// <summary>The drawbacks of the thresholds, as a reader takes those values for permitted.</summary>
     public static AnswerContent? DescribeCosts(ScenarioResult result) =>

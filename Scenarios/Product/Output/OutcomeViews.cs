@@ -34,7 +34,11 @@ internal static class OutcomeViews
         /// <param name="subject">A set that must be drawn however many there are; null for none.</param>
         public StudyCharts ChooseCharts(Table? whole, Table? screen = null, string? subject = null) =>
             new(outcome.Result, whole ?? new Table("", Columns: [], Rows: []), outcome.Cruise?.CreateOverlay(subject))
-            { Map = outcome.Map, ScreenColumns = screen?.Columns };
+            {
+                Map = outcome.Map,
+                // The columns of thresholds are none of the whole table's.
+                ScreenColumns = outcome.Result.Curve is { SeeksThresholds: true } ? null : screen?.Columns,
+            };
 
         /// <summary>The story of the only run, if that is what the scenario asks for; otherwise null.</summary>
         public RunStory? Story => outcome.Source is not null && outcome.Result.IsSingleUpgradeRun

@@ -35,6 +35,16 @@ internal static class SimulatedLevels
         }
     }
 
+    /// <summary>Whether a set is a level of an axis that varies inside the scenario's present condition.</summary>
+    public static bool IsSweptInCondition(Scenario scenario, string set)
+    {
+        (string Set, FactorLevel Level)[] levels =
+            [.. WrittenLevels(scenario).Where(entry => ConditionValues.IsPath(entry.Level.Factor))];
+        return SweepCurve.AxisOf(levels.Select(entry => entry.Level)) is { } axis
+            && levels.Any(entry => entry.Set == set)
+            && ConditionsReachedBy(axis, scenario)?.Contains(scenario.Condition) is true;
+    }
+
     /// <summary>The names of the conditions inside which a factor varies; null for any other factor.</summary>
     private static string[]? ConditionsReachedBy(string factor, Scenario scenario)
     {
@@ -95,7 +105,8 @@ internal static class SimulatedLevels
             : null;
     }
 
-    private static IEnumerable<(string, FactorLevel)> WrittenLevels(Scenario scenario) => scenario.ReportedArms is []
+    private static IEnumerable<(string Set, FactorLevel Level)> WrittenLevels(Scenario scenario) =>
+        scenario.ReportedArms is []
         ? scenario.Sets.SelectMany(SweepFactors.LevelsOf, (set, level) => (set.Name, level))
         : scenario.ReportedArms.SelectMany(arm => arm.Factors, (arm, level) => (arm.Set, level));
 

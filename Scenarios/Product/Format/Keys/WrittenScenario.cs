@@ -52,6 +52,9 @@ internal sealed record WrittenScenario(
     /// <summary>Whether a permanent halt is an acceptable result.</summary>
     public required bool MayHalt { get; init; }
 
+    /// <summary>The same, for the runs with which a sweep inside conditions looks for a threshold.</summary>
+    public bool MayHaltAtThreshold { get; init; }
+
     /// <summary>Whether <c>seeds</c> is a single number, which may have been meant as a count.</summary>
     public required bool HasBareSeed { get; init; }
 

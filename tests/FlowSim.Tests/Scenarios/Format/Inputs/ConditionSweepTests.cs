@@ -72,10 +72,15 @@ public sealed class ConditionSweepTests
         Assert.That(tiny.LastResult.Decision, Is.Null);
     }
 
-    [TestCase("limits: [ { metric: lost-views, max: 9 } ]", true)]
-    [TestCase("limits: [ { metric: lost-views, max: 9 } ], expect: [ { metric: lost-views, max: 9 } ]", false)]
-    [TestCase("decides: [lost-views]", false)]
-    public void Only_a_search_for_thresholds_may_halt(string keys, bool mayHalt) => Assert.That(
-        Load(Ten, Conditions, "sweep: { conditions.share: [10%, 40%] }", keys).Scenarios[0].MayHalt,
-        Is.EqualTo(mayHalt));
+    [TestCase("limits: [ { metric: lost-views, max: 9 } ]", "silent late")]
+    [TestCase("limits: [ { metric: lost-views, max: 9, in: [late] } ]", "late")]
+    [TestCase("limits: [ { metric: lost-views, max: 9 } ], may-halt: true", "calm silent late slow")]
+    [TestCase("limits: [ { metric: lost-views, max: 9 } ], may-halt: false", "")]
+    [TestCase("limits: [ { metric: lost-views, max: 9 } ], expect: [ { metric: lost-views, max: 9 } ]", "")]
+    [TestCase("decides: [lost-views]", "")]
+    public void Only_the_runs_of_a_threshold_may_halt(string keys, string conditions) => Assert.That(
+        Runs(Ten, Conditions, "sweep: { conditions.share: [10%, 40%] }", keys)
+            .Where(run => BrokenChains.AllowsHalt(run.Scenario, run.Set.Name))
+            .Select(run => run.Scenario.Condition).Distinct(),
+        Is.EquivalentTo(conditions.Split(' ', StringSplitOptions.RemoveEmptyEntries)));
 }
