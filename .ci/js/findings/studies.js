@@ -31,7 +31,7 @@ export const studies = [
     { metrics: ['emergency-seals'] }),
   ...of(`${STUDIES}/procedures.yaml`, ['orderings'], { facts: ['mechanisms'] }),
   ...of(`${LIBRARY}/december-2026.yaml`, ['december-2026'], { metrics: DECEMBER }),
-  ...of(`${STUDIES}/december-mishaps.yaml`, ['rollback', 'cancel', 'staged', 'expiry', 'others'],
+  ...of(`${STUDIES}/december-mishaps.yaml`, ['rollback', 'no-start', 'cancel', 'staged', 'expiry', 'others'],
     { metrics: DECEMBER }),
   ...of(`${STUDIES}/rule-switches.yaml`, ['flag-when-known', 'executors-not-asked']),
   ...of(`${STUDIES}/rule-switches.yaml`, ['height-moved'], { repeats: 'all' }),

@@ -8,8 +8,8 @@ import { HARM } from './upgrades.js';
 /** @import { Study } from '../study.js' */
 
 const plan = study('december-2026/december-2026');
-const [rollback, cancel, staged, expiry, others] = ['rollback', 'cancel', 'staged', 'expiry', 'others']
-  .map(name => study(`december-mishaps/${name}`));
+const [rollback, noStart, cancel, staged, expiry, others] =
+  ['rollback', 'no-start', 'cancel', 'staged', 'expiry', 'others'].map(name => study(`december-mishaps/${name}`));
 
 /** @param {string} share
  * @param {number} nodes */
@@ -27,6 +27,7 @@ function sizes(s) {
   const sealed = share => `an incorrect seal in ${outOf(staged.count('incorrect-seal', early(share, 3)))} runs`;
   s.table(['Flaw', 'Size', 'The plan bears', 'Harm begins at'], () => [
     ['1', 'Execution nodes, of 4, that return to the old version', '2', `3: ${halts(rollback, 'three-return')}`],
+    ['1', 'Execution nodes on which the new image fails to start', '2', `3: ${halts(noStart, 'on-three')}`],
     ['2', 'Time from the choice of the height to its deletion', '26 min', `27 min: ${halts(cancel, 'after-27m')}`],
     ['3', 'Execution nodes that restart on the staged image', '1',
       `2: ${halts(staged, early('0.01%', 2))}. 3: ${sealed('0.01%')}`],
@@ -36,7 +37,8 @@ function sizes(s) {
     ['5', 'Execution nodes whose operators are 10 min late', '2',
       `3: a pause of ${minutes(pauseWith('three-late'))} min`],
   ]);
-  const harmless = [rollback.never('halted', { set: 'two-return' }), cancel.never('halted', { set: 'after-26m' }),
+  const harmless = [rollback.never('halted', { set: 'two-return' }), noStart.never('halted', { set: 'on-two' }),
+    cancel.never('halted', { set: 'after-26m' }),
     ...[early('0.01%', 1), early('0.5%', 1), early('0.5%', 2)].map(set => staged.never(HARM, { set })),
     expiry.never('tx-expired', { set: 'loads-7m' }),
     minutes(pauseWith('two-late')) === minutes(mean(plan.values('execution-paused')))];
