@@ -12,14 +12,14 @@ scenarios:
       change: { chunks-affected: 10% }
       rollout: { roles: [execution, verification], over: 2m }
     sets:
-      - { name: hcu-with-drain, upgrade-study: { strategies: [hcu], drain: { window: 10s } } }
-      - { name: flag-as-coded, upgrade-study: { strategies: [beacon-flag] } }
-      - name: flag-at-height
+      - { name: hcu, upgrade-study: { strategies: [hcu], drain: { window: 10s } } }
+      - { name: flag, upgrade-study: { strategies: [beacon-flag] } }
+      - name: at-height
         upgrade-study: { strategies: [beacon-flag] }
         upgrade: { strategy: { flips: at-height } }
-      - { name: component-version, upgrade-study: { strategies: [component-versions] } }
+      - { name: component, upgrade-study: { strategies: [component-versions] } }
     conditions:
-      - name: frequent-restores
+      - name: restores
         upgrade-study: { restores: { every: 10m, backup-age: 1m..3m } }
       - name: four-late
         upgrade-study: { rollout: { late: { of: { role: execution, count: 4 }, by: 2m } } }
