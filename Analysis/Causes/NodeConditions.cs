@@ -15,6 +15,9 @@ internal sealed class NodeConditions(RunSpec spec)
     private readonly NodeFault[] pauses = [.. spec.NodeFaults.Where(fault => fault.Effect.IsFrozen)];
     private readonly string?[] images = new string?[spec.Nodes.Count];
 
+    /// <summary>The image that each node last failed to start.</summary>
+    private readonly string?[] brokenImages = new string?[spec.Nodes.Count];
+
     /// <summary>Why each node's latest process stopped working, if it said so.</summary>
     private readonly NodeStallState?[] exitReasons = new NodeStallState?[spec.Nodes.Count];
 
@@ -41,6 +44,10 @@ internal sealed class NodeConditions(RunSpec spec)
                 break;
             case Notice.Stopped:
                 isUp[node] = false;
+                break;
+            case Notice.RefusedToStart { IsBroken: true, Image: var image }:
+                exitReasons[node] = NodeStallState.BrokenImage;
+                brokenImages[node] = spec.Upgrade!.Images[image].Name;
                 break;
             case Notice.Runs runs:
                 images[node] = spec.Upgrade?.Images[runs.Image].Name;
@@ -114,7 +121,7 @@ internal sealed class NodeConditions(RunSpec spec)
         {
             NodeStallState.CutOff => !CutsAt(at).Any(cut => cut.Senders.Contains(node) || cut.Receivers.Contains(node)),
             NodeStallState.Outdated => images[node] != involved.Image,
-            NodeStallState.Offline or NodeStallState.Paused => Absence(node, at) is null,
+            NodeStallState.Offline or NodeStallState.Paused or NodeStallState.BrokenImage => Absence(node, at) is null,
             _ => involved.IsRestarting && Absence(node, at) is null,
         };
     }
@@ -122,7 +129,8 @@ internal sealed class NodeConditions(RunSpec spec)
     public static bool HasQuorum(Committee committee, IEnumerable<int> absentMembers) =>
         committee.TotalWeight - WeightOf(committee, absentMembers) >= committee.WeightToCertify;
 
-    public InvolvedNode Describe(int node, NodeStallState state) => new(spec.Nodes[node].Name, state, images[node]);
+    public InvolvedNode Describe(int node, NodeStallState state) =>
+        new(spec.Nodes[node].Name, state, state is NodeStallState.BrokenImage ? brokenImages[node] : images[node]);
 
     /// <summary>The name of the image that a node last ran; null without an upgrade.</summary>
     public string? ImageOf(int node) => images[node];

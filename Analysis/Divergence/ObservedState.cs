@@ -22,6 +22,9 @@ internal sealed class ObservedState
     private readonly Dictionary<SpecifiedChange, ChangeProgress> progress = [];
     private readonly Specification specification;
 
+    /// <summary>The images that have run on some node, and the broken ones that have failed to start on one.</summary>
+    private readonly HashSet<int> startedImages = [], brokenImages = [];
+
     public ObservedState(RunSpec run)
     {
         Run = run;
@@ -71,6 +74,11 @@ internal sealed class ObservedState
         specification.Changes.Count(change => ProgressOf(change).ActivatedAt is not null
             && specification.IsActivation(change));
 
+    /// <summary>Like <see cref="Activations"/>, but without the changes that a broken image has defeated so far.
+    /// </summary>
+    internal int Completed =>
+        specification.Changes.Count(change => specification.IsActivation(change) && TookEffectAt(change) is not null);
+
     /// <summary>The boundaries of the latest sealed version beacon.</summary>
     public IReadOnlyList<VersionBoundary> Boundaries { get; private set; } = [];
 
@@ -101,7 +109,7 @@ internal sealed class ObservedState
         .. specification.Changes.Where(specification.IsActivation).Select(change => new RuleChange(
             Run.Upgrade!.Images[change.Image].Name,
             FirstHeightOf(change)?.Value, ProgressOf(change).EmittedAt, ProgressOf(change).SealedAt,
-            ProgressOf(change).ActivatedAt)),
+            TookEffectAt(change))),
     ];
 
     /// <summary>Counts online nodes whose image does not support the last change that activated at least a minute
@@ -124,7 +132,13 @@ internal sealed class ObservedState
 
     internal void MarkOffline(int node) => isUp[node] = false;
 
-    internal void SetImage(int node, int image) => images[node] = image;
+    internal void SetImage(int node, int image)
+    {
+        images[node] = image;
+        startedImages.Add(image);
+    }
+
+    internal void MarkBroken(int image) => brokenImages.Add(image);
 
     internal void OnExecuted(ExecutionResult result, SimTime at)
     {
@@ -165,6 +179,17 @@ internal sealed class ObservedState
             if (FirstHeightOf(change) is null && specification.Applies(change, block))
                 ProgressOf(change).FirstHeight = block.Height;
         }
+    }
+
+    /// <summary>When a change activated; null if it did not, or a broken image defeated it.</summary>
+    /// <remarks>Consensus passes a height whatever the other roles run. So once the change's image has failed to start,
+    /// a node must have run the new rules, and a block under them must be sealed.</remarks>
+    private SimTime? TookEffectAt(SpecifiedChange change)
+    {
+        if (!brokenImages.Contains(change.Image)) return ProgressOf(change).ActivatedAt;
+        bool hasRun = startedImages.Any(image => specification.IsSupportedBy(change, image));
+        bool isSealed = Run.Pipeline is null || FirstHeightOf(change) <= Sealed;
+        return hasRun && isSealed ? ProgressOf(change).ActivatedAt : null;
     }
 
     private Height? FirstHeightOf(SpecifiedChange change) =>

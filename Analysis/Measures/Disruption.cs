@@ -72,10 +72,13 @@ internal enum NodeStallState : byte
 
     /// <summary>A consensus node would seal without the missing approvals, but is unavailable.</summary>
     AbsentSealer,
+
+    /// <summary>Its image fails to start on it.</summary>
+    BrokenImage,
 }
 
 /// <summary>A node's part in a disruption.</summary>
-/// <param name="Image">The image that it ran; null in a run without an upgrade.</param>
+/// <param name="Image">The image that it ran, or failed to start; null in a run without an upgrade.</param>
 internal readonly record struct InvolvedNode(string Name, NodeStallState How, string? Image)
 {
     /// <summary>Whether it is between an operator's stop and its return to work.</summary>

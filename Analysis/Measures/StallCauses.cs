@@ -62,11 +62,17 @@ internal static class StallCauses
     {
         CauseRow row = RowOfCause(blocker, omitsDetails);
         if (row.Traits.HasFlag(CauseTrait.Residual)) return WithFaults(row, blocker.Faults);
-        // A refusal or two differing results keep a block unsealed, whichever other nodes crash.
-        bool isFromCrashes = !row.Traits.HasFlag(CauseTrait.BlocksSeal)
-            && blocker.Nodes.Any(node => node.How is NodeStallState.CrashedOnChunk);
-        if (!isFromCrashes) return row;
-        return row with { Name = $"{row.Name} after crashes", Reason = $"a bug crashed nodes and {row.Reason}" };
+        // A refusal or two differing results keep a block unsealed, whichever other nodes are lost.
+        if (row.Traits.HasFlag(CauseTrait.BlocksSeal)) return row;
+        if (blocker.Nodes.Any(node => node.How is NodeStallState.CrashedOnChunk))
+            return After("crashes", "a bug crashed nodes");
+        // A fork makes every consensus node exit, whichever others are offline.
+        if (blocker.Cause is StallCause.ExecutionFork) return row;
+        return blocker.Nodes.FirstOrDefault(node => node.How is NodeStallState.BrokenImage).Image is { } image
+            ? After("failed starts", $"image {image} failed to start") : row;
+
+        CauseRow After(string origin, string clause) =>
+            row with { Name = $"{row.Name} after {origin}", Reason = $"{clause} and {row.Reason}" };
     }
 
     private static CauseRow WithFaults(CauseRow row, FaultKinds faults)

@@ -116,7 +116,8 @@ internal sealed class BlockingWaits(RunSpec spec, OfflineNodes offline, SimTime 
         // A lagging member might have caught up during the longer, real wait for another.
         if (stall.Obstacle.Nodes.Any(node => node.How is NodeStallState.BehindCluster)) return null;
         HashSet<string> names = [.. stall.Obstacle.Nodes.Where(node => node.How
-            is NodeStallState.Offline or NodeStallState.StoppedByOperator or NodeStallState.Outdated)
+            is NodeStallState.Offline or NodeStallState.StoppedByOperator or NodeStallState.Outdated
+                or NodeStallState.BrokenImage)
                 .Select(node => node.Name)];
         OfflinePeriod[] periods = [.. offline.All.Where(period => names.Contains(spec.Nodes[period.Node].Name)
             && new Outage(period.From, period.Until).Overlaps(stall.During))];

@@ -91,7 +91,8 @@ internal static class PlanSteps
 
     private static bool FinishesRollouts(Measurement run) =>
         ListRollouts(run).Any() && ListRollouts(run).All(rollout => rollout.Until <= run.Periods!.End) && !IsHeldUp(run)
-        && run[SkippedActions.Count.Name] is not > 0;
+        && run[SkippedActions.Count.Name] is not > 0
+        && run.Health?.StuckCauses.Any(node => node.Cause is StuckCause.BrokenImage) is not true;
 
     private static bool AwaitsNodes(ScenarioResult result, FindingScope scope) => result.Problems.Any(problem =>
         problem.Kind is ProblemKind.NodesDueBack && (problem.Set, problem.Condition) == (scope.Set, scope.Condition));

@@ -43,7 +43,7 @@ internal static class CauseText
         blocker.Cause is StallCause.UnavailableLeaders or StallCause.TimeoutBackOff ? "When due to lead, " : "";
 
     private static bool DependsOnImage(NodeStallState state) =>
-        state is NodeStallState.Outdated or NodeStallState.CrashedOnChunk
+        state is NodeStallState.Outdated or NodeStallState.CrashedOnChunk or NodeStallState.BrokenImage
             or NodeStallState.CannotDecode or NodeStallState.RejectsProposals or NodeStallState.RefusedChunk
             or NodeStallState.Result or NodeStallState.OtherResult or NodeStallState.OwnResult;
 
@@ -52,6 +52,7 @@ internal static class CauseText
         NodeStallState.Offline => "are offline",
         NodeStallState.StoppedByOperator => "are stopped by operators",
         NodeStallState.Outdated => "lack the required version",
+        NodeStallState.BrokenImage => "fail to start",
         NodeStallState.Paused => "are paused",
         NodeStallState.CutOff => "are cut off",
         NodeStallState.Ejected => "are ejected",

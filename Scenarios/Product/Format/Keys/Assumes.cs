@@ -54,7 +54,8 @@ internal static class Assumes
     public static readonly DecisiveDefault MaxOffline =
         new(4, "at most {0} of a role, or one node, is offline at once", run =>
             run.Study is { } study && RolesFormat.All.Any(role =>
-                study.HasWavesOf(role) && !(role is Role.Execution && study.Rollout.IsOneByOne))
+                study.HasWavesOf(role) && !(role is Role.Execution && study.Rollout.IsOneByOne)
+                && !RestartsByOperator(run, role))
                 ? Scalars.Percent.TextOf(study.Rollout.OfflineShare) : null);
 
     public static readonly DecisiveDefault UnlimitedWaves = new(4, "{0} of a wave may be offline at once", run =>
@@ -65,7 +66,7 @@ internal static class Assumes
     public static readonly DecisiveDefault ChangedChunks = new(5, "the release changes {0} of chunks", ChangedShare);
 
     public static readonly DecisiveDefault Bug = new(6, "the release {0}", run =>
-        !HasRelease(run) || run.Spec.Upgrade!.Images.Any(image => image.Bugs.Count > 0) ? null
+        !HasRelease(run) || run.Spec.Upgrade!.Images.Any(HasBug) ? null
             : IsHarmlessScript(run) ? "changes no result and has no bug" : "has no bug");
 
     public static readonly DecisiveDefault SporkPreparation = new(7, "a spork's root is ready after {0}", run =>
@@ -128,7 +129,13 @@ internal static class Assumes
     private static bool HasRelease(PlannedFacts run) => run.Spec is { Pipeline: not null, Upgrade.Images.Count: > 1 };
 
     private static bool IsHarmlessScript(PlannedFacts run) => !run.Scenario.IsStudy
-        && run.Spec.Upgrade!.Images.All(image => image.Behaviours.Count == 0 && image.Bugs.Count == 0);
+        && run.Spec.Upgrade!.Images.All(image => image.Behaviours.Count == 0 && !HasBug(image));
+
+    private static bool HasBug(Image image) => image.Bugs.Count > 0 || image.FailsOn is not null;
+
+    /// <summary>Whether an overlay restarts a role operator by operator, which lifts a study's limit.</summary>
+    private static bool RestartsByOperator(PlannedFacts run, Role role) =>
+        run.Spec.Upgrade!.Rollouts.Any(rollout => rollout.IsByOperator && run.IncludesRole(rollout.Nodes, role));
 
     /// <summary>The strategies that <c>roles: execution-and-verification</c> does not limit, as it does hcu.</summary>
     private static string? StrategiesBesideHcu(PlannedFacts run) =>

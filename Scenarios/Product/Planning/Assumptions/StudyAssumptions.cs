@@ -11,7 +11,7 @@ namespace FlowSim.Scenarios.Planning;
 /// <param name="variantsOfAllConditions">Its sets under all conditions, which share a schedule.</param>
 /// <param name="firstSet">The first set, for the times of that schedule.</param>
 internal sealed class StudyAssumptions(StudyVariant[] variants,
-    IReadOnlyList<StudyVariant> variantsOfAllConditions, UncompressedStudy firstSet)
+    IReadOnlyList<StudyVariant> variantsOfAllConditions, UncompressedStudy firstSet, ArmOverlays overlays)
 {
     private readonly PerSet<StudyVariant> sets = new(variants, variant => StudyArms.BaseNameOf(variant.Set));
 
@@ -100,9 +100,9 @@ internal sealed class StudyAssumptions(StudyVariant[] variants,
     /// matter more than a wave's size.</summary>
     private IEnumerable<string> DescribeWaveSizes()
     {
-        static bool HasExecutionWaves(StudyVariant variant) =>
+        bool HasExecutionWaves(StudyVariant variant) =>
             variant.Study is { UpgradesExecutionOneByOne: false, UserProcedureForWaves: null }
-                && variant.Study.HasWavesOf(Role.Execution);
+                && variant.Study.HasWavesOf(Role.Execution) && overlays.RolesOf(variant).KeepsWavesOf(Role.Execution);
 
         StudyVariant[] withExecutionWaves = Array.FindAll(variants, HasExecutionWaves);
         if (withExecutionWaves.DistinctBy(variant => string.Join(',', variant.Study.Rollout.CumulativeShares))

@@ -9,14 +9,15 @@ internal static class StudyDetails
 {
     /// <summary>A paragraph each on the other values, the schedule, the strategies, the nodes and the clock.</summary>
     /// <param name="ownStudies">The study's sets under one condition.</param>
-    public static IEnumerable<string> Describe(UncompressedStudy[] ownStudies)
+    public static IEnumerable<string> Describe(UncompressedStudy[] ownStudies, ArmOverlays overlays)
     {
         UncompressedStudy first = ownStudies[0];
         PerSet<StudyVariant> sets = new([.. ownStudies.Select(study => study.Variant.Real)],
             variant => StudyArms.BaseNameOf(variant.Set));
         IEnumerable<string>[] paragraphs =
         [
-            StudyValues.Describe(sets), DescribeSchedule(first).Concat(DescribeSharing(ownStudies)),
+            StudyValues.Describe(sets),
+            DescribeWaves(ownStudies, overlays).Concat(DescribeSchedule(first)).Concat(DescribeSharing(ownStudies)),
             DescribeDisks(sets),
             DescribeHcu(first, sets).Concat(DescribeStrategies(first, sets)).Concat(DescribeRecovery(first)),
             StudySporks.Details(first), [DescribeCounts(first.Network, sets)], DescribeReduction(first.Network),
@@ -25,16 +26,28 @@ internal static class StudyDetails
         return paragraphs.Select(sentences => string.Join(' ', sentences)).Where(text => text.Length > 0);
     }
 
+    private static IEnumerable<string> DescribeWaves(UncompressedStudy[] ownStudies, ArmOverlays overlays)
+    {
+        UncompressedStudy first = ownStudies[0];
+        if (!first.StudiesOfAllSets.Any(study => study.HasWaves)) yield break;
+        // The first set gives the times even if only a later one has waves.
+        UncompressedStudy withWaves = Array.Find(ownStudies, own => own.Study.HasWaves) ?? first;
+        OverlaidRoles overlaid = overlays.RolesOf(withWaves.Variant);
+        bool hasOnlyHabits = overlaid.ByHabits.Count > 0
+            && RolesFormat.All.Where(withWaves.Study.HasWavesOf).All(overlaid.ByHabits.Contains);
+        foreach (string sentence in hasOnlyHabits ? [WaveText.DescribeHabits(first)]
+            : WaveText.Describe(first, overlaid))
+            yield return sentence;
+        if (first.Clock.KeepsRollout)
+            yield return "No divergence depends on its length here, so it is stretched to "
+                + $"{Interval(first.Variant.Waves.Length)} of simulated time.";
+    }
+
     private static IEnumerable<string> DescribeSchedule(UncompressedStudy uncompressed)
     {
         (_, StudySchedule schedule, StudyClock clock, _) = uncompressed;
         string RealSpan(SimDuration simulated) => Span(StudySchedule.RoundUpToSeconds(clock.Real(simulated)));
 
-        bool hasWaves = uncompressed.StudiesOfAllSets.Any(study => study.HasWaves);
-        foreach (string sentence in hasWaves ? WaveText.Describe(uncompressed) : []) yield return sentence;
-        if (hasWaves && clock.KeepsRollout)
-            yield return "No divergence depends on its length here, so it is stretched to "
-                + $"{Interval(uncompressed.Variant.Waves.Length)} of simulated time.";
         RolloutPhase phase = uncompressed.Study.Rollout.Phase;
         if (phase is not RolloutPhase.None)
             yield return $"It takes place in the {NameOf(phase)}, and the switchover is planned for "

@@ -40,7 +40,7 @@ internal static class RolloutRules
         {
             plan.PlannedLength.Validate(text.FromAt, rollout.From);
             if (rollout.NotBefore is { } height) plan.PlannedLength.Validate(text.FromAt, "height", height.Value);
-            if (!plan.IsResolvedForSeed) RejectSingleNodeOperators(plan.Nodes, text, rollout);
+            if (!plan.IsResolvedForSeed) RejectSingleNodeOperators(plan, text, rollout);
             if (plan.AreNodesKnown(text.Nodes)) RejectGateWithoutResults(plan.Nodes, text, rollout);
         }
 
@@ -60,12 +60,14 @@ internal static class RolloutRules
                 + "rollout has none; write 'gate: shared'");
     }
 
-    /// <summary>Rejects <c>by: operator</c> if every node has its own operator, as generated nodes do.</summary>
-    private static void RejectSingleNodeOperators(IReadOnlyList<NodeSpec> nodes, WrittenRollout text, Rollout rollout)
+    /// <summary>Rejects <c>by: operator</c> if every node has its own operator, as generated nodes do. An
+    /// operator decides once for all such rollouts of an image, like those of a study's roles.</summary>
+    private static void RejectSingleNodeOperators(PlannedUpgrade plan, WrittenRollout text, Rollout rollout)
     {
         if (!rollout.IsByOperator || text.Nodes is { IsDrawn: true }) return;
-        IEnumerable<string> operators = rollout.Nodes.Members.ToArray().Select(node => nodes[node].Operator);
-        if (operators.Distinct().Count() < rollout.Nodes.Members.Length) return;
+        int[] members = [.. plan.Spec.Rollouts.Where(other => other.IsByOperator && other.Image == rollout.Image)
+            .SelectMany(other => other.Nodes.Members.ToArray()).Distinct()];
+        if (members.DistinctBy(node => plan.Nodes[node].Operator).Count() < members.Length) return;
         throw text.ByAt!.Value.Error("each of these nodes has its own operator, so 'by: operator' has no effect; write "
             + "'by: node', or use a node list with operators");
     }

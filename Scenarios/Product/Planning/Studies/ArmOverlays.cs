@@ -19,6 +19,12 @@ internal sealed class ArmOverlays(
     /// <summary>Each written key by its position, and whether it has reached an arm so far.</summary>
     private readonly OrderedDictionary<SourcePosition, (OverlayPart Part, bool IsUsed)> uses = [];
 
+    private readonly Dictionary<string, OverlaidRoles> rolesBySet = [];
+
+    /// <summary>The roles whose waves have changed in a set's arms so far.</summary>
+    public OverlaidRoles RolesOf(StudyVariant variant) =>
+        rolesBySet.GetValueOrDefault(variant.Set.Name, OverlaidRoles.None);
+
     public YamlMapping[] LayersOf(PlannedArm arm) => StudyOverlay.LayersOf(text, arm.Variant.Set, variants);
 
     /// <summary>Whether an arm's overlay has a key that can matter under <c>hcu</c>.</summary>
@@ -60,6 +66,7 @@ internal sealed class ArmOverlays(
                 : EditList(upgrade, [.. list]));
         }
 
+        rolesBySet[arm.Variant.Set.Name] = RolesOf(arm.Variant).Union(OverlaidWaves.FindRoles(upgrade.Find(Rollouts)));
         if (clock.Factor > 1) upgrade = upgrade.MapScalars(InSimulatedTime);
         RejectUnobservedMistakes(upgrade);
         return upgrade;

@@ -20,8 +20,7 @@ internal sealed class OverlaidWaves(StudyVariant variant, StudySchedule schedule
                let rollout = entry.Item
                where rollout.Find("window") is not null
                    && (rollout.Find("not-before-height") ?? rollout.Find("procedure")) is null
-               where address.MatchingIndexes(items).Contains(entry.Index)
-                   || KeyPath.Values(rollout, "of.role").Any(role => FlowText.Format(role) == address.Text)
+               where address.MatchingIndexes(items).Contains(entry.Index) || IsOfRole(rollout, address.Text)
                select entry.Index;
     }
 
@@ -44,12 +43,31 @@ internal sealed class OverlaidWaves(StudyVariant variant, StudySchedule schedule
             .Select(rollout => rollout.Find(Habits) is YamlMapping habits ? ByHabits(rollout, habits) : rollout));
     }
 
+    /// <summary>The roles whose waves are no longer the study's, in rollouts that have been edited.</summary>
+    public static OverlaidRoles FindRoles(YamlNode? rollouts)
+    {
+        return new OverlaidRoles(RolesOf(rollout => rollout.Find(Habits) is not null), RolesOf(IsByOperator));
+
+        Role[] RolesOf(Func<YamlMapping, bool> isChosen) =>
+        [
+            .. RolesFormat.All.Where(role => (rollouts?.ItemsOrSelf ?? []).Cast<YamlMapping>().Any(rollout =>
+                isChosen(rollout) && IsOfRole(rollout, NodesFormat.NameOf(role)))),
+        ];
+    }
+
+    private static bool IsOfRole(YamlMapping rollout, string name) =>
+        KeyPath.Values(rollout, "of.role").Any(role => FlowText.Format(role) == name);
+
+    private static bool IsByOperator(YamlMapping rollout) =>
+        rollout.Find("by") is YamlScalar unit && Suggestions.IsSame(unit.Text, "operator");
+
     /// <summary>An operator restarts all its nodes together, whatever a study's default limit allows.</summary>
     private YamlMapping WithoutDefaultLimit(YamlMapping rollout)
     {
-        if (rollout.Find("by") is not YamlScalar unit || !Suggestions.IsSame(unit.Text, "operator")) return rollout;
+        if (!IsByOperator(rollout)) return rollout;
         if (variant.Study.Rollout.MaxOffline is not null)
-            throw unit.At.Error("all nodes of an operator restart together; remove the study's 'rollout.max-offline'");
+            throw rollout.Find("by")!.At
+                .Error("all nodes of an operator restart together; remove the study's 'rollout.max-offline'");
         YamlMapping unlimited = rollout.With("max-offline", null);
         return rollout.Find("waves") is null ? unlimited.With("wait-for", null) : unlimited;
     }
@@ -78,4 +96,18 @@ internal sealed class OverlaidWaves(StudyVariant variant, StudySchedule schedule
                 + $"{StudyText.Interval(variant.Real.Waves.Length)}; write their notice as 'rollout: {{ over: 168h }}' "
                 + "under 'upgrade-study'");
     }
+}
+
+/// <summary>The roles of a set whose waves an overlay has changed.</summary>
+/// <param name="ByHabits">Those whose operators choose their own times, and so have no waves.</param>
+/// <param name="ByOperator">Those in which an operator's nodes restart together.</param>
+internal sealed record OverlaidRoles(IReadOnlyList<Role> ByHabits, IReadOnlyList<Role> ByOperator)
+{
+    public static readonly OverlaidRoles None = new([], []);
+
+    /// <summary>Whether a role's waves have the sizes that the study gave them.</summary>
+    public bool KeepsWavesOf(Role role) => !ByHabits.Contains(role) && !ByOperator.Contains(role);
+
+    public OverlaidRoles Union(OverlaidRoles other) =>
+        new([.. ByHabits.Union(other.ByHabits)], [.. ByOperator.Union(other.ByOperator)]);
 }

@@ -22,7 +22,7 @@ internal static class StudyArms
     /// study's keys, or if an overlay may add images.</remarks>
     public static bool IsGrid(WrittenScenario text)
     {
-        bool hasOnePlainSet = text.Sets is [{ Study: null, Levels: [] }];
+        bool hasOnePlainSet = text.Sets is [{ Study: null, Upgrade: null, Levels: [] }];
         return hasOnePlainSet && !text.StudyOverrides.Any() && !StudyOverlay.IsUsedIn(text);
     }
 

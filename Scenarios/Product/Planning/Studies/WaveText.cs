@@ -12,24 +12,37 @@ namespace FlowSim.Scenarios.Planning;
 internal static class WaveText
 {
     /// <summary>The sentences on the waves and their times.</summary>
-    public static IEnumerable<string> Describe(UncompressedStudy uncompressed)
+    public static IEnumerable<string> Describe(UncompressedStudy uncompressed, OverlaidRoles overlaid)
     {
         (StudyRollout rollout, StudyWaves waves) = (uncompressed.Study.Rollout, uncompressed.Waves);
-        SimDuration end = uncompressed.WavesFrom + uncompressed.WavesLength;
-        string period = end < CompressionText.HoursFrom ? $"{Span(uncompressed.WavesFrom)} to {Span(end)}"
-            : CompressionText.Range(SimTime.Zero + uncompressed.WavesFrom, SimTime.Zero + end);
         string count = waves.OneByOne is { } oneByOne
             ? $"{Words.Count(oneByOne.Sizes.Count, "wave")} of execution nodes"
             : Words.Count(rollout.CumulativeShares.Count, "wave");
         string upperBound = waves.OneByOne is null ? "" : " at the latest";
-        string switchover = rollout.CrossesSwitchover ? ", across an epoch switchover" : "";
-        yield return $"Rollout: {count} from {period}{upperBound}{switchover}.";
-        foreach (string sentence in waves.OneByOne is null ? DescribeSlots(uncompressed)
+        yield return $"Rollout: {count} from {FormatPeriod(uncompressed, upperBound)}.";
+        if (overlaid.ByHabits.Count > 0)
+            yield return $"The operators of {Words.List([.. overlaid.ByHabits.Select(NodesFormat.NameOf)])} nodes "
+                + "follow their habits instead.";
+        foreach (string sentence in waves.OneByOne is null ? DescribeSlots(uncompressed, overlaid)
             : DescribeOneByOne(uncompressed, waves.OneByOne))
             yield return sentence;
     }
 
-    private static IEnumerable<string> DescribeSlots(UncompressedStudy uncompressed)
+    /// <summary>The sentence on a rollout in which operators' habits have replaced all waves.</summary>
+    public static string DescribeHabits(UncompressedStudy uncompressed) =>
+        $"Rollout: by the operators' habits, from {FormatPeriod(uncompressed, upperBound: "")}. A node that would "
+        + "upgrade later misses it.";
+
+    private static string FormatPeriod(UncompressedStudy uncompressed, string upperBound)
+    {
+        SimDuration end = uncompressed.WavesFrom + uncompressed.WavesLength;
+        string period = end < CompressionText.HoursFrom ? $"{Span(uncompressed.WavesFrom)} to {Span(end)}"
+            : CompressionText.Range(SimTime.Zero + uncompressed.WavesFrom, SimTime.Zero + end);
+        string switchover = uncompressed.Study.Rollout.CrossesSwitchover ? ", across an epoch switchover" : "";
+        return period + upperBound + switchover;
+    }
+
+    private static IEnumerable<string> DescribeSlots(UncompressedStudy uncompressed, OverlaidRoles overlaid)
     {
         (StudyRollout rollout, StudyWaves waves) = (uncompressed.Study.Rollout, uncompressed.Waves);
         if (rollout.Soak > SimDuration.Zero)
@@ -44,7 +57,8 @@ internal static class WaveText
         }
 
         bool hasSafeguard = rollout.Gate is not null || rollout.Canary is not null || rollout.Soak > SimDuration.Zero;
-        if (!hasSafeguard || !uncompressed.Study.HasWavesOf(Role.Execution)) yield break;
+        if (!hasSafeguard || !uncompressed.Study.HasWavesOf(Role.Execution) || !overlaid.KeepsWavesOf(Role.Execution))
+            yield break;
         RoleWaves execution = waves.WavesOf(Role.Execution);
         yield return $"The waves have {FormatSizes(execution.Sizes)} execution nodes, "
             + "each at a random time in its wave.";

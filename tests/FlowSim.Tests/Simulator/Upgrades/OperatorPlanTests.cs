@@ -76,6 +76,29 @@ public sealed class OperatorPlanTests
         Run($"{Access} }}", Broken, RollBack.Replace("old", "new")).Measured["refused-starts"], Is.EqualTo(4));
 
     [Test]
+    public void A_halt_names_the_image_that_failed_to_start()
+    {
+        OperatorWorld run = Run("{ image: new, of: { role: consensus }, from: 20s }", Broken);
+        Blocker cause = run.Measured.Disruptions!.Last(stall => stall.Stage is StalledStage.Finalization).Obstacle;
+        Assert.That(cause.Nodes.Select(node => (node.How, node.Image)),
+            Is.Not.Empty.And.All.EqualTo((NodeStallState.BrokenImage, "new")));
+        Assert.That(cause.Row().Reason, Does.Contain("image new").And.Contain("quorum"));
+    }
+
+    /// <summary>A seal needs two of the four execution nodes.</summary>
+    [TestCase("true", 0), TestCase("{ role: execution, count: 3 }", 0), TestCase("{ role: execution, count: 2 }", 1)]
+    [Long]
+    public void An_hcu_completes_only_if_enough_nodes_start_its_image(string failsOn, int upgrades)
+    {
+        OperatorWorld run = new("strategy: { name: hcu }, images: [ { name: old, version: 0.41.0 }, { name: new, "
+            + $"version: 0.42.0, behaviours: [ {{ name: fix, sensitivity: 1% }} ], fails-to-start: {failsOn} }} ], "
+            + "releases: [ { image: new, at: 0s } ], operators: { downtime: 5s, swap-delay: 5s }", 160,
+            OperatorWorld.Boundary);
+        Assert.That(run.Measured["upgrades-passed"], Is.EqualTo(upgrades));
+        Assert.That(WindowValues.IsNotActivated(run.Measured), Is.EqualTo(upgrades == 0));
+    }
+
+    [Test]
     public void A_sweep_down_to_no_node_keeps_the_image()
     {
         string text = OperatorWorld.Text(Upgrade($"{Access} }}", ", fails-to-start: { role: access, count: 1 }"), 120,
@@ -108,6 +131,8 @@ public sealed class OperatorPlanTests
     [TestCase($"{Access}, one-by-one: {{}}, window: 5s }}", "", "remove 'window'")]
     [TestCase($"{Access}, one-by-one: {{}}, restart: false }}", "", "no effect with 'restart: false'")]
     [TestCase($"{Access}, waves: one-by-one }}", "", "write 'one-by-one: { pause: 30s }'")]
+    [TestCase($"{Access}, one-by-one: true }}", "", "write 'one-by-one: { pause: 30s }'")]
+    [TestCase("{ image: new, after: 5m }", "", "write 'from: 5m'")]
     [TestCase("{ image: new }", "", "lacks the key 'from'")]
     [TestCase(OneByOne, ", recovery: runbook", "the runbook has no step")]
     public void A_plan_that_cannot_work_is_refused(string rollouts, string more, string advice) => Assert.That(

@@ -39,7 +39,7 @@ internal static class RolloutFormat
 
     private static readonly Field<SimDuration> OneByOne = new("one-by-one", Applies.Always,
         new Section<SimDuration>("a restart one by one", [Pause], section => section.GetOrDefault(Pause, default))
-        { Advice = KeyHints.ForEmptySection },
+        { Advice = node => KeyHints.ForEmptySection(node) ?? KeyHints.OneByOneInScript },
         "An alternative to 'waves' and 'window': each node is a wave of its own, role by role and in random order.");
 
     private static readonly Field<long> NotBefore = new("not-before-height", Applies.Always,
@@ -140,6 +140,11 @@ internal static class RolloutFormat
     private static WrittenRollout Follow(WrittenRollout rollout, YamlScalar name, List<WrittenRollout> earlier)
     {
         int index = earlier.FindIndex(other => other.Name?.Text == name.Text);
+        // Reading a name has put hyphens between its words.
+        YamlScalar words = name with { Text = name.Text.Replace('-', ' ') };
+        if (index < 0 && From.Shape.Accepts(words))
+            throw name.At.Error("'after' takes the name of an earlier rollout; to begin at a time, write 'from: "
+                + $"{words.Text}'");
         if (index < 0)
             throw name.At.Error($"no rollout before this one is called '{name.Text}'; write 'name: {name.Text}' in "
                 + "the one to wait for, and list it first");

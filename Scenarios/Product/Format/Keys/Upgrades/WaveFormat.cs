@@ -34,12 +34,12 @@ internal static class WaveFormat
         Field[] keys = [.. kinds.Select(kind => kind.Key)];
         Wave ReadWave(SectionReader wave) =>
             kinds.First(kind => wave.Has(kind.Key)).Read(wave, wave.GetOrDefault(Soak, SimDuration.Zero));
-        Section<Wave> section = new("a wave", [.. keys, Soak], ReadWave, exactlyOne: keys)
-        {
-            Advice = node => node is YamlScalar { Text: "one-by-one" } ? KeyHints.OneByOneInScript : null,
-        };
+        Section<Wave> section = new("a wave", [.. keys, Soak], ReadWave, exactlyOne: keys) { Advice = Advise };
         return new MappedShape<IReadOnlyList<Wave>, IReadOnlyList<Wave>>(
-            new ListShape<Wave>("a list of waves", section, 1, 10_000), RejectSharesOver100Percent);
+            new ListShape<Wave>("a list of waves", section, 1, 10_000) { Advice = Advise }, RejectSharesOver100Percent);
+
+        static string? Advise(YamlNode node) =>
+            node is YamlScalar { Text: "one-by-one" } ? KeyHints.OneByOneInScript : null;
     }
 
     public static IReadOnlyList<SourcePosition> PositionsOf(YamlNode? waves) =>

@@ -105,6 +105,36 @@ public sealed class StudyOverlayTests
             .Select(rollout => spec.Nodes[rollout.Nodes.Members[0]].Role), Is.EqualTo(new[] { Role.Execution }));
     }
 
+    /// <summary>Each of the list's collection nodes has another operator.</summary>
+    [Test]
+    public void An_operator_restarts_its_nodes_of_all_roles_together()
+    {
+        string nodes = Path.Combine(SchemaTests.Repository(), "Scenarios", "Library", "five-operators.csv");
+        IReadOnlyList<PlannedRun> runs = Runs(Week, $"nodes: '{nodes}'", "upgrade.rollouts.by: operator",
+            "upgrade.rollouts.habits: { prompt: 100% }");
+        RunSpec spec = runs[0].Spec;
+        Assert.That(Steps(spec).GroupBy(step => spec.Nodes[step.Node].Operator, step => step.Down)
+            .Select(times => times.Distinct().Count()), Is.EqualTo(new[] { 1, 1, 1, 1, 1 }));
+        Assert.That(AssumedKeys(runs), Does.Not.Contain("upgrade-study.rollout.max-offline"));
+    }
+
+    [TestCase("upgrade.strategy.flips: at-height", "upgrade.strategy.flips")]
+    [TestCase("upgrade.images.new.fails-to-start: true", "upgrade-study.change.bug")]
+    public void What_it_writes_is_not_assumed(string overlay, string key)
+    {
+        Assert.That(AssumedKeys(Runs(Flag)), Does.Contain(key));
+        Assert.That(AssumedKeys(Runs(Flag, overlay)), Does.Not.Contain(key));
+    }
+
+    [TestCase("upgrade.rollouts.lead: 1h", true, false), TestCase(Habits, false, true)]
+    [TestCase("upgrade.rollouts.execution.habits: { prompt: 100% }", true, true)]
+    public void The_details_describe_only_the_waves_that_remain(string overlay, bool hasWaves, bool hasHabits)
+    {
+        string rollout = Runs(Week, overlay)[0].Scenario.StudyAssumptions
+            .Single(paragraph => paragraph.StartsWith("Rollout:", StringComparison.Ordinal));
+        Assert.That((rollout.Contains("waves"), rollout.Contains("habits")), Is.EqualTo((hasWaves, hasHabits)));
+    }
+
     [Test]
     public void The_estimate_from_the_schedule_skips_an_arm_with_mistakes()
     {
@@ -142,6 +172,9 @@ public sealed class StudyOverlayTests
     public void A_script_takes_no_path_outside_its_sets() => Assert.That(
         () => Inputs.SomeInputs.Load("upgrade.rollouts.from: 9s"),
         Throws.TypeOf<ScenarioException>().With.Message.Contains("write the value in its entry"));
+
+    private static IEnumerable<string> AssumedKeys(IEnumerable<PlannedRun> runs) =>
+        AssumedValues.In(runs).Where(value => !value.IsWritten).Select(value => value.Key);
 
     private static string Expand(string text)
     {
