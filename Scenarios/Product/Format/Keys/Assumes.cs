@@ -18,6 +18,9 @@ internal sealed class DecisiveDefault(int rank, string clause, Func<PlannedFacts
     /// <summary>Whether the value is one that the key's written word leaves open, and so is still assumed.</summary>
     public bool IsLeftOpen { get; init; }
 
+    /// <summary>Whether a run has left the default by a key that does not declare it.</summary>
+    public Predicate<PlannedFacts> IsSetOtherwise { get; init; } = _ => false;
+
     public string? ValueIn(PlannedFacts run) => valueIn(run);
 
     /// <summary>The clause for the values of all sets.</summary>
@@ -67,7 +70,8 @@ internal static class Assumes
 
     public static readonly DecisiveDefault Bug = new(6, "the release {0}", run =>
         !HasRelease(run) || run.Spec.Upgrade!.Images.Any(HasBug) ? null
-            : IsHarmlessScript(run) ? "changes no result and has no bug" : "has no bug");
+            : IsHarmlessScript(run) ? "changes no result and has no bug" : "has no bug")
+    { IsSetOtherwise = run => run.Spec.Upgrade?.Images.Any(image => image.FailsOn is not null) is true };
 
     public static readonly DecisiveDefault SporkPreparation = new(7, "a spork's root is ready after {0}", run =>
         run.Spec.Upgrade?.Strategy.Spork is { } spork ? Time(run.Study?.SporkPreparation ?? spork.Preparation) : null);

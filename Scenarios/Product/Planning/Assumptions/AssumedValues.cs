@@ -60,7 +60,8 @@ internal static class AssumedValues
         if (valuesByIsWritten.Contains(true))
             yield return new(path, keys.Key.Describe(valuesByIsWritten[true]), IsWritten: true);
 
-        bool IsWrittenIn(PlannedFacts[] set) => !keys.Key.IsLeftOpen && keys.Any(key => set[0].IsWritten(key.Path));
+        bool IsWrittenIn(PlannedFacts[] set) => !keys.Key.IsLeftOpen
+            && (keys.Any(key => set[0].IsWritten(key.Path)) || keys.Key.IsSetOtherwise(set[0]));
 
         string? ValueIn(PlannedFacts run)
         {

@@ -85,6 +85,12 @@ public sealed class AssumedValueTests
             Does.EndWith("1 min"));
     }
 
+    [Test]
+    public void An_image_that_fails_to_start_in_one_set_varies_the_bug() => Assert.That(
+        Assumed(Runs("strategies: hcu", "sets: [{ name: a }, { name: b, upgrade.images.new.fails-to-start: true }]"),
+            Bug),
+        Does.EndWith("unless varied"));
+
     [TestCase("strategies: beacon-flag", "0.13.0", Flips, "at the height")]
     [TestCase("strategies: hcu, restores: {}", "0.12.0", LoadState, null)]
     [TestCase("strategies: hcu", "0.13.0", Approvals, "1 approval")]
