@@ -52,11 +52,13 @@ internal static class PeriodSymptoms
             SymptomKind.UnverifiedSeals => Read(SymptomSigns.UnverifiedSeals) > 0,
             SymptomKind.UnsealedTransactions => Read(SymptomSigns.TransactionLoss) > LossSymptom.MaxToleratedShare,
             SymptomKind.FailedScripts => Read(SymptomSigns.ScriptLoss) > LossSymptom.MaxToleratedShare,
-            SymptomKind.Overload => Read(SymptomSigns.Overloads) > 0,
+            // Only the plan knows the uplink, so the sign lacks an overload of gossip.
+            SymptomKind.Overload => Read(SymptomSigns.Overloads) > 0 || symptom.Run.ExceededUplink?.Since < spans.Until,
             SymptomKind.CrashLoop => Read(SymptomSigns.RepeatedCrashes) > 0,
+            SymptomKind.StuckNodes => Read(SymptomSigns.StuckNodes) > 0,
+            SymptomKind.NodesBehind => Read(SymptomSigns.NodesBehind) > 0,
             // These describe how the run ends, and may have begun at any time.
-            SymptomKind.CalledOff or SymptomKind.StuckNodes or SymptomKind.NodesBehind or SymptomKind.OffSchedule =>
-                spans.IsOpen ? true : null,
+            SymptomKind.CalledOff or SymptomKind.OffSchedule => spans.IsOpen ? true : null,
             _ => throw new InvalidOperationException($"{symptom.Kind} has no times"),
         };
 

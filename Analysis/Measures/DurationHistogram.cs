@@ -54,7 +54,15 @@ public sealed class DurationHistogram
     {
         shortest = SimDuration.Min(shortest, sample);
         longest = SimDuration.Max(longest, sample);
-        AddAt(Math.Max(0, sample.Nanoseconds) / SimDuration.NanosecondsPerMillisecond, 1);
+        AddAt(BinOf(sample), 1);
+    }
+
+    /// <summary>Takes back a sample, unless it is the shortest or the longest, whose successor is not known.</summary>
+    internal bool TryRemove(SimDuration sample)
+    {
+        if (sample == shortest || sample == longest) return false;
+        AddAt(BinOf(sample), -1);
+        return true;
     }
 
     internal void Add(DurationHistogram other)
@@ -104,6 +112,9 @@ public sealed class DurationHistogram
 
         return from;
     }
+
+    private static long BinOf(SimDuration sample) =>
+        Math.Max(0, sample.Nanoseconds) / SimDuration.NanosecondsPerMillisecond;
 
     private void AddAt(long bin, long count)
     {

@@ -36,13 +36,22 @@ internal sealed class SampleLog
 {
     private readonly List<TimedSample> samples = [], selected = [];
     private SimDuration longest;
-    private bool isSorted = true, wasSearched;
+
+    /// <summary>Whether the samples are in the order of the seconds in which they began.</summary>
+    private bool isSorted = true;
+
+    private bool wasSearched;
+
+    /// <summary>The waits of the latest window, and where they lie among the sorted samples.</summary>
+    private (Waits Waits, int From, int Until)? window;
+
+    private ReadOnlySpan<TimedSample> All => CollectionsMarshal.AsSpan(samples);
 
     public void Add(SimTime at, long value) => Add(new TimedSample(at, at, value));
 
     public void Add(in TimedSample sample)
     {
-        isSorted &= samples.Count == 0 || samples[^1].At <= sample.At;
+        isSorted = isSorted && (samples.Count == 0 || SecondOf(samples[^1].At) <= SecondOf(sample.At));
         longest = SimDuration.Max(longest, sample.Length);
         samples.Add(sample);
     }
@@ -51,31 +60,26 @@ internal sealed class SampleLog
     public ReadOnlySpan<TimedSample> BegunIn(TimeSpans period)
     {
         PrepareSearch();
-        if (isSorted && period is { Spans: [var only], InFlight: null }) return FindCandidates(only.From, only.Until);
-        selected.Clear();
-        foreach (Window span in period.Spans)
-        {
-            foreach (ref readonly TimedSample sample in FindCandidates(span.From - longest, span.Until))
-            {
-                if (period.StartsIn(span, sample.Until).Contains(sample.At)) selected.Add(sample);
-            }
-        }
-
-        return CollectionsMarshal.AsSpan(selected);
+        return FindRange(period) is var (from, until) ? All[from..until] : Filter(period);
     }
 
     /// <summary>The parts of the intervals that lie in a period. A part is open only if a longer run would lengthen it.
     /// The next query overwrites them.</summary>
-    public IReadOnlyList<TimedSample> PartsIn(TimeSpans period)
+    /// <param name="keepsLastWhole">Whether the interval in which a span ends is not cut, unless it belongs to the
+    /// disturbance that follows.</param>
+    public IReadOnlyList<TimedSample> PartsIn(TimeSpans period, bool keepsLastWhole = false)
     {
         PrepareSearch();
         selected.Clear();
-        foreach ((SimTime from, SimTime until) in period.Spans)
+        foreach (Window span in period.Spans)
         {
+            (SimTime from, SimTime until) = span;
             foreach (ref readonly TimedSample sample in FindCandidates(from - longest, until))
             {
                 if (sample.At >= until || (sample.At < from && sample.Until <= from)) continue;
-                selected.Add(sample with
+                bool isWhole = keepsLastWhole && (sample.Until >= until || sample.State is SampleState.Open)
+                    && sample.At < period.StartsIn(span, sample.Until).Until;
+                selected.Add(isWhole ? sample : sample with
                 {
                     At = SimTime.Max(sample.At, from),
                     Until = SimTime.Min(sample.Until, until),
@@ -95,27 +99,44 @@ internal sealed class SampleLog
     public CensoredValue? Mean(TimeSpans period) =>
         Total(period) is (var sum, > 0 and var weight) ? sum with { Value = sum.Value / weight } : (CensoredValue?)null;
 
-    /// <summary>The waits that began in a period, of which the open ones are censored.</summary>
+    /// <summary>The waits that began in a period, of which the open ones are censored. The next query changes them.
+    /// </summary>
+    /// <remarks>Windows overlap, so each takes over the waits of the one before.</remarks>
     public Waits WaitsIn(TimeSpans period)
     {
-        Waits waits = new(new DurationHistogram());
-        foreach (ref readonly TimedSample sample in BegunIn(period))
+        PrepareSearch();
+        if (FindRange(period) is not var (from, until)) return ToWaits(Filter(period));
+        Waits waits = window is var (earlier, first, end) && first <= from && from <= end && end <= until
+            && TryRemove(earlier, All[first..from])
+            ? ToWaits(All[end..until], earlier)
+            : ToWaits(All[from..until]);
+        window = (waits, from, until);
+        return waits;
+    }
+
+    /// <summary>A quantile of the waits' lengths, in seconds; null without any.</summary>
+    public CensoredValue? Quantile(TimeSpans period, double level) => QuantileOf(WaitsIn(period), period, level);
+
+    /// <summary>The same for the waits of a period that are at hand.</summary>
+    public static CensoredValue? QuantileOf(Waits waits, TimeSpans period, double level)
+    {
+        if (waits.Quantile(level) is not { } value) return null;
+        // The quantile leaves out the open waits that are younger than itself, which a longer run would count.
+        bool mayChange = period.AwaitsUnfinishedWork && waits.YoungestOpen?.TotalSeconds <= value.Value;
+        return mayChange ? waits.LowerBoundOf(level) : value;
+    }
+
+    /// <param name="waits">Where to add them; null for a new distribution.</param>
+    public static Waits ToWaits(ReadOnlySpan<TimedSample> begun, Waits? waits = null)
+    {
+        waits ??= new Waits(new DurationHistogram());
+        foreach (ref readonly TimedSample sample in begun)
         {
             if (sample.State is SampleState.Open) waits.AddOpen(sample.Length);
             else waits.Add(sample.Length);
         }
 
         return waits;
-    }
-
-    /// <summary>A quantile of the waits' lengths, in seconds; null without any.</summary>
-    public CensoredValue? Quantile(TimeSpans period, double level)
-    {
-        Waits waits = WaitsIn(period);
-        if (waits.Quantile(level) is not { } value) return null;
-        // The quantile leaves out the open waits that are younger than itself, which a longer run would count.
-        bool mayChange = period.AwaitsUnfinishedWork && waits.YoungestOpen?.TotalSeconds <= value.Value;
-        return mayChange ? waits.LowerBoundOf(level) : value;
     }
 
     /// <summary>The waits of arrivals that are spread evenly over each sample, and end at the time in its value.
@@ -153,6 +174,20 @@ internal sealed class SampleLog
         return open > ended ? new CensoredValue(open, CensoringKind.AtLeast) : ended;
     }
 
+    private ReadOnlySpan<TimedSample> Filter(TimeSpans period)
+    {
+        selected.Clear();
+        foreach (Window span in period.Spans)
+        {
+            foreach (ref readonly TimedSample sample in FindCandidates(span.From - longest, span.Until))
+            {
+                if (period.StartsIn(span, sample.Until).Contains(sample.At)) selected.Add(sample);
+            }
+        }
+
+        return CollectionsMarshal.AsSpan(selected);
+    }
+
     private (CensoredValue Sum, long Weight) Total(TimeSpans period)
     {
         (long sum, long weight, bool mayRise, bool mayChange) = (0, 0, false, false);
@@ -168,36 +203,63 @@ internal sealed class SampleLog
         return (new CensoredValue(sum, mayChange ? CensoringKind.InPart : censoring), weight);
     }
 
-    /// <summary>Sorts the samples for a second query. For a single one, it is cheaper to read them all.</summary>
-    private void PrepareSearch()
+    private static bool TryRemove(Waits waits, ReadOnlySpan<TimedSample> left)
     {
-        if (wasSearched && !isSorted)
+        foreach (ref readonly TimedSample sample in left)
         {
-            long[] times = [.. samples.Select(sample => sample.At.Nanoseconds)];
-            times.AsSpan().Sort(CollectionsMarshal.AsSpan(samples));
-            isSorted = true;
+            if (sample.State is SampleState.Open || !waits.TryRemove(sample.Length)) return false;
         }
 
+        return true;
+    }
+
+    /// <summary>Sorts the samples for a second query. For a single one, it is cheaper to read them all.</summary>
+    /// <remarks>A counting sort by second takes three passes, and suffices for periods of whole seconds.</remarks>
+    private void PrepareSearch()
+    {
+        bool isDue = wasSearched && !isSorted;
         wasSearched = true;
+        if (!isDue) return;
+        TimedSample[] unsorted = [.. samples];
+        long lastSecond = 0;
+        foreach (ref readonly TimedSample sample in unsorted.AsSpan())
+            lastSecond = Math.Max(lastSecond, SecondOf(sample.At));
+        int[] nextIndex = new int[lastSecond + 2];
+        foreach (ref readonly TimedSample sample in unsorted.AsSpan()) nextIndex[SecondOf(sample.At) + 1]++;
+        for (int second = 1; second < nextIndex.Length; second++) nextIndex[second] += nextIndex[second - 1];
+        Span<TimedSample> sorted = CollectionsMarshal.AsSpan(samples);
+        foreach (ref readonly TimedSample sample in unsorted.AsSpan())
+            sorted[nextIndex[SecondOf(sample.At)]++] = sample;
+        isSorted = true;
     }
 
-    /// <summary>At least the samples that began between two times; exactly those if they are sorted.</summary>
-    private ReadOnlySpan<TimedSample> FindCandidates(SimTime from, SimTime until)
+    /// <summary>Where the samples that began in a period lie; null unless they are known to be adjacent.</summary>
+    private (int From, int Until)? FindRange(TimeSpans period)
     {
-        ReadOnlySpan<TimedSample> all = CollectionsMarshal.AsSpan(samples);
-        return isSorted ? all[CountBefore(all, from)..CountBefore(all, until)] : all;
+        if (!isSorted || period is not { Spans: [var (from, until)], InFlight: null }) return null;
+        if (!IsWholeSecond(from) || !(period.IsOpen || IsWholeSecond(until))) return null;
+        return (CountBefore(SecondOf(from)), CountBefore(SecondOf(until)));
+
+        static bool IsWholeSecond(SimTime time) => time.Nanoseconds % SimDuration.NanosecondsPerSecond == 0;
     }
 
-    private static int CountBefore(ReadOnlySpan<TimedSample> sorted, SimTime time)
+    /// <summary>At least the samples that began between two times.</summary>
+    private ReadOnlySpan<TimedSample> FindCandidates(SimTime from, SimTime until) =>
+        isSorted ? All[CountBefore(SecondOf(from))..CountBefore(SecondOf(until) + 1)] : All;
+
+    private int CountBefore(long second)
     {
+        ReadOnlySpan<TimedSample> sorted = All;
         (int low, int high) = (0, sorted.Length);
         while (low < high)
         {
             int middle = (low + high) / 2;
-            if (sorted[middle].At < time) low = middle + 1;
+            if (SecondOf(sorted[middle].At) < second) low = middle + 1;
             else high = middle;
         }
 
         return low;
     }
+
+    private static long SecondOf(SimTime time) => Math.Max(0, time.Nanoseconds) / SimDuration.NanosecondsPerSecond;
 }

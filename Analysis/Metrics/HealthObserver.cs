@@ -38,6 +38,9 @@ internal sealed class HealthObserver : IMeter
     private Height finalizedHeight;
     private Overload[] overloads = [];
 
+    /// <summary>Since when any of the nodes that end the run stuck, or behind, has been so; null for none.</summary>
+    private SimTime? stuckSince, behindSince;
+
     private HealthObserver(RunSpec spec)
     {
         this.spec = spec;
@@ -74,6 +77,8 @@ internal sealed class HealthObserver : IMeter
         crashes.SampleInto(samples);
         samples.Define(SymptomSigns.Overloads,
             period => overloads.Count(overload => period.OverlapWith(overload.During) > SimDuration.Zero));
+        samples.Define(SymptomSigns.StuckNodes, period => stuckSince < period.Until ? 1 : 0);
+        samples.Define(SymptomSigns.NodesBehind, period => behindSince < period.Until ? 1 : 0);
     }
 
     public void On(in TraceEvent entry)
@@ -136,7 +141,12 @@ internal sealed class HealthObserver : IMeter
         ];
         overloads = Overloads.FindAll(Backlogs?.End() ?? [], run, longStalls, end);
         Health indicators = HealthIndicators.FromMetrics(run);
-        string[] stuck = [.. indicators.StuckNodes, .. lags.FindStuck(end, finalization.LastProgressAt)];
+        (string Name, SimTime Since)[] exited = [.. lags.FindStuck(end, finalization.LastProgressAt)];
+        string[] stuck = [.. indicators.StuckNodes, .. exited.Select(node => node.Name)];
+        LaggingNode[] lagging = [.. lags.FindLagging(end).ExceptBy(stuck, node => node.Name)];
+        stuckSince = (run.Divergence?.Cases ?? []).Where(nodeCase => nodeCase.IsStuck)
+            .Select(nodeCase => nodeCase.Idle?.From).Concat(exited.Select(node => (SimTime?)node.Since)).Min();
+        behindSince = lags.FirstBehindAt(lagging, end);
         LossMetrics? losses = meters.OfType<LossObserver>().SingleOrDefault()?.Counts;
         PeriodObserver periods = meters.OfType<PeriodObserver>().Single();
         // Without clients, the only transactions are the few of governance.
@@ -167,7 +177,7 @@ internal sealed class HealthObserver : IMeter
                 NodeFates = meters.OfType<FateObserver>().SingleOrDefault()?.Conclude(end, stuck) ?? [],
                 StuckNodes = stuck,
                 StuckCauses = [.. stuck.Select(node => crashes.Diagnose(node, run.Divergence))],
-                LaggingNodes = [.. lags.FindLagging(end).ExceptBy(stuck, node => node.Name)],
+                LaggingNodes = lagging,
                 HeldRollouts = [.. periods.Holds.Find(node => lags.FallsBehind(node, end))],
                 ScheduleError = schedule.Gap?.Share,
                 ScheduleErrorSeconds = schedule.Gap?.Seconds,

@@ -30,6 +30,9 @@ internal sealed class LagWatch(RunSpec spec, OfflineNodes offline)
     private readonly LinkFault[] linkFaults = spec.LinkFaults.Merged();
     private readonly Queue<LagSample> samples = new();
 
+    /// <summary>By node, the first of the samples in a row in which its lag counts; null if it does not now.</summary>
+    private readonly SimTime?[] behindSince = new SimTime?[spec.Nodes.Count];
+
     private TimelineRecorder recorder = null!;
     private SimTime nextSampleAt;
 
@@ -41,17 +44,27 @@ internal sealed class LagWatch(RunSpec spec, OfflineNodes offline)
         if (at < nextSampleAt) return;
         nextSampleAt = at + SampleInterval;
         long[] lags = samples.Count >= KeptSamples ? samples.Dequeue().Lags : new long[spec.Nodes.Count];
-        for (int node = 0; node < lags.Length; node++) lags[node] = recorder.LagOf(node);
+        for (int node = 0; node < lags.Length; node++)
+        {
+            lags[node] = recorder.LagOf(node);
+            behindSince[node] = lags[node] >= MinLagBlocks ? behindSince[node] ?? at : null;
+        }
+
         samples.Enqueue(new LagSample(at, lags));
     }
 
     /// <summary>The nodes that exited by themselves in a run without operators, which nothing restarts.</summary>
     /// <remarks>In a run with an upgrade, the divergence cases tell which nodes are stuck.</remarks>
-    public IEnumerable<string> FindStuck(SimTime end, SimTime finalizedAt) =>
+    public IEnumerable<(string Name, SimTime Since)> FindStuck(SimTime end, SimTime finalizedAt) =>
         from node in Enumerable.Range(0, spec.Upgrade is null ? spec.Nodes.Count : 0)
         where recorder.IsMember(node) && offline.CurrentPeriod(node) is { } down
             && down.From + Threshold + PlannedOutageOf(node) < finalizedAt && !IsKeptOfflineByFault(node, end)
-        select spec.Nodes[node].Name;
+        select (spec.Nodes[node].Name, offline.CurrentPeriod(node)!.From);
+
+    /// <summary>When the first of some lagging nodes fell behind; null without any.</summary>
+    public SimTime? FirstBehindAt(IReadOnlyList<LaggingNode> lagging, SimTime end) =>
+        Enumerable.Range(0, spec.Nodes.Count).Where(node => lagging.Any(late => late.Name == spec.Nodes[node].Name))
+            .Min(node => (SimTime?)(behindSince[node] ?? end));
 
     /// <summary>The members whose lag is large, and persists although they could have caught up.</summary>
     public IEnumerable<LaggingNode> FindLagging(SimTime end)

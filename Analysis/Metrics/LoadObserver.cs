@@ -78,7 +78,7 @@ internal sealed class LoadObserver(RunSpec spec, PipelineSpec pipeline) : IMeter
         // bound.
         bool hasRecovered = recoveryTime?.Censoring is CensoringKind.None;
         if (!hasRecovered && IsLagging && currentLag + NormalLagBlocks >= lagSeries.Max())
-            sheet.MarkAsLowerBounds([PipelineMetrics.SealingLagMax]);
+            sheet.MarkAsGrowing([PipelineMetrics.SealingLagMax]);
     }
 
     public bool EndsWithBacklog(SimTime end) => recovery.LongestRecovery(end)?.Censoring is CensoringKind.AtLeast;

@@ -135,11 +135,11 @@ internal sealed class PeriodObserver : IMeter
 
     /// <summary>Adds the <see cref="RequestedPeriods"/> to a run that has all its other measurements.</summary>
     /// <param name="endedEarly">Whether a halt ended the run.</param>
-    public Measurement WithRequestedValues(Measurement run, bool endedEarly)
+    public Measurement WithRequestedValues(Measurement run, IReadOnlySet<MetricDefinition> growing, bool endedEarly)
     {
         if (Samples is null) return run;
         RunPeriods periods = run.Periods!;
-        RequestedPeriodValues requested = new(run, periods, Samples, warmUp.End, endedEarly);
+        RequestedPeriodValues requested = new(run, periods, Samples, warmUp.End, growing, endedEarly);
         MetricValue[] values = [.. periods.Values, .. spec.RequestedPeriods.SelectMany(requested.Measure)];
         return run with { Periods = periods with { Values = values } };
     }

@@ -5,9 +5,11 @@ using FlowSim.Faults;
 namespace FlowSim.Analysis.Metrics;
 
 /// <summary>Measures a finished run's <see cref="RequestedPeriods"/> from its meters' samples.</summary>
+/// <param name="growing">The metrics that still grow with a backlog when the run ends.</param>
 /// <param name="endedEarly">Whether a halt ended the run.</param>
 internal sealed class RequestedPeriodValues(
-    Measurement run, RunPeriods periods, PeriodSamples samples, SimTime warmUpEnd, bool endedEarly)
+    Measurement run, RunPeriods periods, PeriodSamples samples, SimTime warmUpEnd,
+    IReadOnlySet<MetricDefinition> growing, bool endedEarly)
 {
     /// <summary>The seconds between the starts of two candidates for the worst two minutes. Each is measured on its
     /// own, so one per second would slow the run down.</summary>
@@ -29,6 +31,7 @@ internal sealed class RequestedPeriodValues(
     private CensoredValue? MeasureIn(MetricDefinition metric, TimeSpans? spans)
     {
         if (spans is null || samples.Measure(metric, spans) is not { } value) return null;
+        if (spans.IsOpen && growing.Contains(metric)) return value with { Censoring = CensoringKind.AtLeast };
         bool isCut = spans.IsCut(RequestedPeriods.TailOf(metric));
         if (run.Halted?.Since < spans.Until)
         {
@@ -52,8 +55,9 @@ internal sealed class RequestedPeriodValues(
             [.. ListWindows().Select(window => samples.Measure(metric, window)).OfType<CensoredValue>()];
         if (values is []) return null;
         double extreme = isHighest ? values.Max(value => value.Value) : values.Min(value => value.Value);
-        // Any window whose value is only a bound, or that a halt cost, may be the extreme one.
+        // Any window whose value is only a bound, that a halt cost, or that follows the run may be the extreme one.
         bool isOpen = values.Any(value => isHighest ? value.High > extreme : value.Low < extreme)
+            || (isHighest && growing.Contains(metric))
             || MetricSheet.CensorIfHalted(metric, extreme, run.Halted is not null, endedEarly).Censoring
                 is not CensoringKind.None;
         if (!isOpen) return extreme;

@@ -13,15 +13,15 @@ internal static class RequestedPeriods
     /// <summary>The metrics that are settled as soon as their period ends.</summary>
     private static readonly MetricDefinition[] Immediate =
     [
-        BlockRate.Rate, PipelineMetrics.Throughput, ViewTimes.Mean, FinalizedChain.LongestGap, FinalityLag.P50,
-        FinalityLag.Max, PipelineMetrics.SealingLag, PipelineMetrics.SealingLagMax, PipelineMetrics.EmergencySeals,
+        BlockRate.Rate, PipelineMetrics.Throughput, FinalizedChain.LongestGap, FinalityLag.P50, FinalityLag.Max,
+        PipelineMetrics.SealingLag, PipelineMetrics.SealingLagMax, PipelineMetrics.EmergencySeals,
         PipelineMetrics.UnverifiedSeals, EpochMetrics.FallbackTime, EpochMetrics.Switchovers,
     ];
 
     /// <summary>Every whole-run metric that has periods.</summary>
     public static readonly IReadOnlyList<MetricDefinition> Metrics =
     [
-        .. Immediate, ViewTimes.P50, ViewTimes.P99, ViewTimes.LocalTimeouts, ViewTimes.LeftByTc,
+        .. Immediate, ViewTimes.Mean, ViewTimes.P50, ViewTimes.P99, ViewTimes.LocalTimeouts, ViewTimes.LeftByTc,
         FinalizedChain.LostViews, FinalityTimes.FirstMean, PublicationDelays.Mean, PublicationDelays.P1,
         PublicationDelays.Undelayed, CollectionWatch.LongestOutage, TransactionHarm.Slow, LossMetrics.Expired,
         LossMetrics.Dropped, HealthObserver.Symptoms, .. PeriodMetrics.Shares, .. PeriodMetrics.Latencies,
@@ -40,6 +40,15 @@ internal static class RequestedPeriods
         metric.Contains(RunPeriods.Separator) ? Defined.GetOrAdd(metric, Define) : null;
 
     public static bool Contains(string metric) => Find(metric) is not null;
+
+    /// <summary>The metrics among some names that are measured on request, each once and in the order of columns.
+    /// </summary>
+    public static MetricDefinition[] Among(IEnumerable<string> names) =>
+        [.. names.Distinct().Order(StringComparer.Ordinal).Select(Find).OfType<MetricDefinition>()];
+
+    /// <summary>The same for the values that some runs have.</summary>
+    public static MetricDefinition[] MeasuredIn(IEnumerable<Measurement?> runs) =>
+        Among(runs.SelectMany(run => run?.Periods?.Values ?? [], (_, value) => value.Name));
 
     /// <summary>Whether a metric's period is the same part of a run with or without disturbances.</summary>
     public static bool IgnoresDisturbances(string metric) =>

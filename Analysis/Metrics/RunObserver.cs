@@ -124,6 +124,6 @@ public sealed class RunObserver : IProbe, IHasStageProbes
             Periods = meters.OfType<PeriodObserver>().Single().Periods(run, end),
         };
         run = health.WithHealth(run.WithUnobservedZerosCensored(), end, result, meters);
-        return meters.OfType<PeriodObserver>().Single().WithRequestedValues(run, consensus.HaltEndedRun);
+        return meters.OfType<PeriodObserver>().Single().WithRequestedValues(run, sheet.Growing, consensus.HaltEndedRun);
     }
 }

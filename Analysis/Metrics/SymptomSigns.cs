@@ -12,10 +12,11 @@ internal static class SymptomSigns
 
     public static readonly MetricDefinition UnverifiedSeals = Define("unverified-seals"),
         TransactionLoss = Define("transaction-loss"), ScriptLoss = Define("script-loss"),
-        Overloads = Define("overloads"), RepeatedCrashes = Define("repeated-crashes");
+        Overloads = Define("overloads"), RepeatedCrashes = Define("repeated-crashes"),
+        StuckNodes = Define("stuck-nodes"), NodesBehind = Define("nodes-behind");
 
     public static readonly IReadOnlyList<MetricDefinition> All =
-        [UnverifiedSeals, TransactionLoss, ScriptLoss, Overloads, RepeatedCrashes];
+        [UnverifiedSeals, TransactionLoss, ScriptLoss, Overloads, RepeatedCrashes, StuckNodes, NodesBehind];
 
     /// <summary>The times that the period in a name such as <c>symptoms:5m..</c> covers, with any warm-up; null if the
     /// run lacks that period.</summary>

@@ -52,9 +52,11 @@ internal sealed class WaitSamples
 
     private static CensoredValue? MeasureQuantile(SampleLog log, TimeSpans period, double level)
     {
-        if (log.Quantile(period, level) is not { } value) return null;
-        EndlessWaits endless = default;
-        foreach (TimedSample wait in log.BegunIn(period)) endless = endless.Plus(new(1, Refused: 0, (int)wait.Value));
+        ReadOnlySpan<TimedSample> begun = log.BegunIn(period);
+        if (SampleLog.QuantileOf(SampleLog.ToWaits(begun), period, level) is not { } value) return null;
+        int lost = 0;
+        foreach (ref readonly TimedSample wait in begun) lost += (int)wait.Value;
+        EndlessWaits endless = new(begun.Length, Refused: 0, lost);
         return endless.ContainQuantile(level) ? value with { Censoring = CensoringKind.AtLeast } : value;
     }
 

@@ -149,11 +149,15 @@ internal static class BoundText
         UnknownCause.ExceededUplink => "raise 'uplink', or lower the load",
         UnknownCause.OlderBackups =>
             "write younger backups, or let time be compressed further; 'flowsim plan' says what limits the factor",
+        UnknownCause.NotMeasured when MetricPeriod.Of(limit.Metric.Name)?.Times is not null =>
+            "choose a period that includes what the metric measures",
         UnknownCause.NotMeasured => "lengthen the runs, until they include what the metric measures",
         UnknownCause.ZeroReference => "write the bound in the metric's unit instead of a percentage",
         UnknownCause.NeverSettles =>
             "remove the lasting fault, load or drift that keeps the network from settling, or bound a latency instead",
         UnknownCause.LostTransactions => "bound tx-lost, or a lower percentile",
+        UnknownCause.Censored when limit.IsOnSymptoms() && RunPeriods.IsMetricByPeriod(limit.Metric.Name) =>
+            "choose a period that lasts as long as the run, as some symptoms are judged only at its end",
         UnknownCause.Censored or UnknownCause.ShortTail => "lengthen the runs",
         UnknownCause.NoCase => "add such cases to the scenario, or bound diverged-run",
         UnknownCause.FewSeeds => Invariant($"use at least {Median.MinRuns} seeds"),

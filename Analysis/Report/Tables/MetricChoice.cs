@@ -85,7 +85,7 @@ internal sealed class MetricChoice(ScenarioResult result)
         if (!IsShownByPeriod(metric)) return [.. primaryNames.Where(IsMeasured).DefaultIfEmpty(metric)];
         return [.. primaryNames.DefaultIfEmpty(metric).Select(result.RankedAs), .. InWholeRun(metric)];
 
-        bool IsMeasured(string name) => result.Find(name, result.Sets[0])?.Estimate is not null;
+        bool IsMeasured(string name) => result.Sets.Any(set => result.Find(name, set)?.Estimate is not null);
     }
 
     private string[] InAllPeriods(string metric)

@@ -31,10 +31,14 @@ internal static class OpenEnds
     }
 
     /// <summary>The plan's line on the length of a run that ends by itself.</summary>
-    public static string Describe(SimTime estimate, TimeCompression? compression) =>
-        $"duration: about {PlannedLength.Format(estimate)}{(compression is null ? "" : " of simulated time")}; a run "
-        + $"ends when its outcome is known, at most {StudyText.Interval(OpenEnd.LongestExtension)} after that or after "
-        + "a runbook or procedure";
+    public static string Describe(SimTime estimate, Scenario scenario)
+    {
+        string clock = scenario.Compression is null ? "" : " of simulated time";
+        string reason = PeriodRules.FindLengthSetter(scenario) is { } metric ? $", to judge {metric.Name}" : "";
+        return $"duration: about {PlannedLength.Format(estimate)}{clock}{reason}; a run ends when its outcome is "
+            + $"known, at most {StudyText.Interval(OpenEnd.LongestExtension)} after that or after a runbook or "
+            + "procedure";
+    }
 
     /// <summary>When each event with a fixed time is over. One that never ends counts with its beginning.</summary>
     public static IEnumerable<SimTime> TimedEvents(RunSpec spec) =>

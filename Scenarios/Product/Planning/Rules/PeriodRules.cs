@@ -15,12 +15,17 @@ internal static class PeriodRules
             .Select(entry => FindEnd(entry.Metric, openSeconds: SecondRange.WindowSeconds))
             .Append(SimTime.Zero).Max()!.Value - SimTime.Zero;
 
+    /// <summary>The metric whose written period sets the length of runs without a <c>duration</c>; null for none.
+    /// </summary>
+    public static MetricDefinition? FindLengthSetter(Scenario scenario) => ListMetrics(scenario)
+        .Select(entry => entry.Metric).FirstOrDefault(metric =>
+            FindEnd(metric, SecondRange.WindowSeconds) is { } end && end - SimTime.Zero == scenario.Length.Time);
+
     /// <summary>Rejects a written period that no run can measure whole.</summary>
     public static void RejectOutsideRun(PlannedRun[] runs)
     {
         Scenario scenario = runs[0].Scenario;
-        foreach ((SourcePosition at, MetricDefinition metric) in ListMetrics(
-            scenario.Decides, scenario.Expectations, scenario.Limits, scenario.Map?.Map, scenario.Grid?.Grid))
+        foreach ((SourcePosition at, MetricDefinition metric) in ListMetrics(scenario))
         {
             if (FindEnd(metric, openSeconds: 1) is not { } needed) continue;
             if (scenario.Compression is not null)
@@ -58,6 +63,9 @@ internal static class PeriodRules
 
     private static SimDuration TailOf(MetricDefinition metric) =>
         RequestedPeriods.TailOf(RequestedPeriods.WholeRunOf(metric.Name)!);
+
+    private static IEnumerable<(SourcePosition At, MetricDefinition Metric)> ListMetrics(Scenario scenario) =>
+        ListMetrics(scenario.Decides, scenario.Expectations, scenario.Limits, scenario.Map?.Map, scenario.Grid?.Grid);
 
     private static IEnumerable<(SourcePosition At, MetricDefinition Metric)> ListMetrics(
         IEnumerable<YamlScalar> decides, IEnumerable<Expectation> expectations, IEnumerable<WrittenLimit> limits,

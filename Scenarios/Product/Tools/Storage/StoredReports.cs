@@ -93,7 +93,7 @@ internal sealed class StoredReports(
         ReportFolder reports =
             OpenFolder("unnamed", new StoredVersion(runs, Scenario: null, Number: 1), GapsOf(runs, isPlanned: false));
         reports.WriteText("runs.csv",
-            text => CsvFormat.Write(text, ColumnsWithoutNames(RunsCsv.Columns, run => run), runs));
+            text => CsvFormat.Write(text, ColumnsWithoutNames(RunsCsv.ListColumns(requested: []), run => run), runs));
         reports.WriteText("views.csv", text =>
             CsvFormat.Write(text, ColumnsWithoutNames(ViewsCsv.Columns, row => row.Run), ViewsCsv.Rows(runs)));
         output.Write($"\n{CountOf(runs.Length, "run")} not compared: no runs.csv, baseline file or scenario file here "

@@ -14,7 +14,8 @@ public sealed class RequestedPeriodTests
     private static readonly string Outage = $"faults: [ {Crash("1m..150s", "count: 2")} ]";
 
     private const string Script = "upgrade: { images: [ { name: old, version: 0.42.0 }, "
-        + "{ name: new, version: 0.42.1 } ], rollouts: [ { image: new, of: { role: access }, from: 30s } ] }";
+        + "{ name: new, version: 0.42.1 } ], rollouts: [ { image: new, of: { role: access }, from: 30s } ], "
+        + "operators: { downtime: 5s } }";
 
     [TestCase("block-rate:300s..", "block-rate:5m..")]
     [TestCase("Block Rate: 1m30s to 2h", "block-rate:90s..2h")]
@@ -49,7 +50,7 @@ public sealed class RequestedPeriodTests
 
     [Test]
     public void Written_times_are_refused_under_time_compression() => Assert.That(
-        () => LoadedNetwork.Planned(Expect("block-rate:1m.."), Script, "compressed: { factor: 10 }"),
+        () => LoadedNetwork.Planned(Expect("block-rate:1m.."), Script, "compressed: { by: 10 }"),
         Throws.TypeOf<ScenarioException>().With.Message.Contain("compresses time"));
 
     [TestCase(Script, "tx-seal-p99:1h..2h", 7_230)]
@@ -57,8 +58,10 @@ public sealed class RequestedPeriodTests
     [TestCase("upgrade-study: { strategies: [hcu], rollout: { over: 1m } }", "block-rate:1h..2h", 7_200)]
     public void Without_a_duration_a_written_period_extends_the_run(string upgrade, string metric, int seconds)
     {
-        PlannedRun run = LoadedNetwork.Planned(upgrade, Expect(metric), "duration:", "epoch:", "pipeline:")[0];
-        Assert.That(run.Spec.Stop.Open!.Earliest, Is.EqualTo(SimTime.FromSeconds(seconds)));
+        IReadOnlyList<PlannedRun> runs =
+            LoadedNetwork.Planned(upgrade, Expect(metric), "duration:", "epoch:", "pipeline:");
+        Assert.That(runs[0].Spec.Stop.Open!.Earliest, Is.EqualTo(SimTime.FromSeconds(seconds)));
+        Assert.That(ScriptLength.DescribeLength(runs), Does.Contain($"to judge {metric};"));
     }
 
     [Test]
@@ -89,19 +92,60 @@ public sealed class RequestedPeriodTests
     [TestCase("symptoms:during", "max: 0", "Missed")]
     [TestCase("symptoms:after", "max: 0", "Met")]
     [TestCase("longest-finality-gap:during", "min: 89s, max: 90s", "Met")]
-    [TestCase("longest-finality-gap:worst", "min: 91s, max: 110s", "Met")]
+    [TestCase("longest-finality-gap:worst", "min: 90.5s, max: 92s", "Met")]
     [TestCase("longest-finality-gap:after", "max: 3s", "Met")]
     [TestCase("block-rate:before", "min: 1.2, max: 1.3", "Met")]
     [TestCase("block-rate:during", "max: 0.05", "Met")]
     [TestCase("block-rate:recovery", "min: 1.3", "Met")]
     [TestCase("wait-over-10s:before", "max: 0", "Met")]
     [TestCase("wait-over-10s:during", "min: 80%", "Met")]
-    [TestCase("mean-view-time:70s..140s", "min: 60s", "Met")]
+    [TestCase("mean-view-time:70s..140s", "min: 90s, max: 95s", "Met")]
+    [TestCase("mean-view-time:55s..65s", "max: 5s", "Missed")]
+    [TestCase("mean-view-time:before", "max: 1s", "Met")]
     [TestCase("finality-p99:70s..140s", "max: 1000s", "Unknown")]
     public void A_bound_judges_what_lies_in_its_period(string metric, string range, string verdict)
     {
         BoundResult bound = Result($"duration: 25m; {Outage}; {Expect(metric, range)}").Bounds.Single();
         Assert.That(bound.Verdict.ToString(), Is.EqualTo(verdict), $"{bound.Value}");
+    }
+
+    [TestCase("10s..50s", "Met")]
+    [TestCase("10s..70s", "Unknown")]
+    [TestCase("70s..80s", "Unknown")]
+    public void A_view_that_outlasts_the_run_meets_no_cap_on_a_period_that_ends_in_it(string period, string verdict)
+    {
+        ScenarioResult result = Result(
+            $"faults: [ {Crash("1m..", "count: 2")} ]; {Expect($"mean-view-time:{period}", "max: 1000s")}");
+        Assert.That(result.Bounds.Single().Verdict.ToString(), Is.EqualTo(verdict));
+    }
+
+    [Test]
+    public void A_growing_backlog_leaves_only_lower_bounds_in_periods_that_last_as_long_as_the_run()
+    {
+        string[] growing = ["tx-seal-p99:1m..", "sealing-lag:1m..", "sealing-lag:worst"];
+        string[] metrics = [.. growing, "tx-seal-p99:20s..40s", "tx-finality-p99:1m.."];
+        Measurement run =
+            LoadedNetwork.Measured(LoadedNetwork.Load("rate: 12"), $"decides: [{string.Join(", ", metrics)}]");
+        Assert.That(metrics.Where(metric => run.Find(metric)!.Value.Censoring is CensoringKind.AtLeast),
+            Is.EqualTo(growing));
+    }
+
+    [TestCase("80s..90s", "upgrade: { images: [ { name: old, version: 0.42.0 }, "
+        + "{ name: new, version: 0.42.1, fails-to-start: true } ], operators: { downtime: 5s }, "
+        + "rollouts: [ { image: new, of: { nodes: [verification-001] }, from: 60s } ] }")]
+    [TestCase("80s..90s", "nodes: { consensus: 7, collection: 1, execution: 2, verification: 5, access: 1 }",
+        "protocol: { staking-views: 3000, dkg-phase-views: 40, safety-threshold: 30, extension-views: 200 }",
+        "faults: [ { crash: { nodes: [consensus-003] }, loses: keys, during: 60s..65s } ]")]
+    [TestCase("3m..4m", "nodes: { consensus: 4, collection: 1, execution: 3, verification: 5, access: 1 }",
+        "duration: 5m", "faults: [ { slow-node: { factor: 100 }, of: { nodes: [execution-001] }, during: 60s.. } ]")]
+    public void A_node_that_is_stuck_or_behind_counts_from_then_on(string later, params string[] keys)
+    {
+        ScenarioResult result = LoadedNetwork.Simulated(
+        [
+            .. keys, LoadedNetwork.Load("rate: 1", "required-construction-seal-approvals: 1"),
+            $"expect: [ {{ metric: symptoms:0s..50s, max: 0 }}, {{ metric: symptoms:{later}, max: 0 }} ]",
+        ]);
+        Assert.That(result.Bounds.Select(bound => bound.Verdict), Is.EqualTo([BoundVerdict.Met, BoundVerdict.Missed]));
     }
 
     [Test]
@@ -142,6 +186,17 @@ public sealed class RequestedPeriodTests
     }
 
     [Test]
+    public void An_incorrect_seal_outside_the_period_fails_the_job()
+    {
+        using Tiny tiny = new(LoadedNetwork.Text("may-halt:", Expect("block-rate:2m..", "min: 1"),
+            "pipeline: { clusters: 1, workload: { rate: 1 }, behaviours: [ "
+            + "{ name: other, of: { role: execution }, sensitivity: 0.03 }, "
+            + "{ name: other, of: { role: verification }, sensitivity: 0.03 } ] }"));
+        Assert.That(tiny.Run().Code, Is.EqualTo(ExitCode.ExpectationMissed));
+        Assert.That(tiny.LastResult!.Bounds.Single().Verdict, Is.EqualTo(BoundVerdict.Met));
+    }
+
+    [Test]
     public void A_period_without_transactions_has_no_count_of_them() => Assert.That(
         LoadedNetwork.Simulated(Expect("tx-slow:1m.."),
             LoadedNetwork.Load("rate: 1, steps: [ { rate: 0, during: 30s.. } ]"))
@@ -150,7 +205,7 @@ public sealed class RequestedPeriodTests
     [Test]
     public void Under_time_compression_only_the_quiet_periods_are_measured()
     {
-        Measurement run = LoadedNetwork.Measured(Script, "compressed: { factor: 10 }", "duration: 5m",
+        Measurement run = LoadedNetwork.Measured(Script, "compressed: { by: 10 }", "duration: 5m",
             "decides: [block-rate:worst, block-rate:during, block-rate:after, tx-slow:after]");
         Assert.That(run.Periods!.Values.Select(value => value.Name).Where(RequestedPeriods.Contains),
             Is.EqualTo(["block-rate:after"]));
@@ -159,11 +214,21 @@ public sealed class RequestedPeriodTests
     [Test]
     public void A_period_decides_between_sets()
     {
-        ScenarioResult result = Result("seeds: 1..10; decides: [block-rate:2m..]; "
-            + "parameters: { cruise-ctl-enabled: false }; "
-            + $"sets: [ {{ name: late, faults: [ {Crash("2m..150s")} ] }}, "
-            + $"{{ name: early, faults: [ {Crash("10s..100s")} ] }} ]");
+        ScenarioResult result = Result("seeds: 1..10; duration: 2m; decides: [finality-p99:1m..]; "
+            + $"sets: [ {{ name: late, {Delay("1m..90s")} }}, {{ name: early, {Delay("10s..40s")} }} ]");
         Assert.That(result.Decision!.Winners, Is.EqualTo(["early"]));
+
+        static string Delay(string during) => $"faults: [ {{ slow-link: {{ extra: 400ms }}, during: {during} }} ]";
+    }
+
+    [Test]
+    public void Two_periods_of_one_metric_have_rows_of_their_own()
+    {
+        string[] metrics = ["block-rate:0s..2m", "block-rate:2m..", "finality-p99:0s..1m", "finality-p99:2m.."];
+        ScenarioResult result = Result($"decides: [{string.Join(", ", metrics)}]; "
+            + $"sets: [ {{ name: a }}, {{ name: b, faults: [ {Crash("2m..130s")} ] }} ]");
+        Assert.That(result.Screen().Metrics(), Is.SupersetOf(metrics));
+        Assert.That(result.Screen().MetricRows().Select(row => row.Label), Is.Unique);
     }
 
     [Test]

@@ -25,6 +25,20 @@ public sealed class ExportTests
     }
 
     [Test]
+    public void The_periods_that_a_scenario_names_have_columns()
+    {
+        using Tiny tiny = new(Periods.Disturbed.Text(
+            "name: tiny; duration: 40s; decides: [block-rate:10s..20s, block-rate:20s..]"));
+        tiny.Run();
+        string folder = Export(tiny, "parquet");
+        string[] fields = File.ReadLines(Path.Combine(tiny.Derived, "runs.csv")).Last().Split(',');
+        Assert.That(
+            Ask($"select block_rate_10s_to_20s > 1, block_rate_20s_on > 1 from '{folder}/runs.parquet'"),
+            Is.EqualTo(Ask("select true, true")));
+        Assert.That(fields[ColumnOf(tiny, "block-rate:20s.. [1/s]")], Is.Not.Empty);
+    }
+
+    [Test]
     public void Runs_under_conditions_are_exported_and_those_that_lack_are_named()
     {
         const string Conditions = "\n    conditions:\n      - name: away\n        faults: "
