@@ -63,7 +63,7 @@ public sealed record PlantedChange(string Name, string File, string Line, string
         new("repeated timeout messages count as local timeouts", "Analysis/Metrics/ViewTimes.cs",
             "if (!isRebroadcast && timeout.View.Value >= committee.FirstViewAfterWarmup) localTimeouts++;",
             "if (timeout.View.Value >= committee.FirstViewAfterWarmup) localTimeouts++;"),
-        new("lost views are divided by a view too few", "Analysis/Metrics/ConsensusObserver.cs",
+        new("lost views are divided by a view too few", "Analysis/Metrics/FinalizedChain.cs",
             "ulong views = decidedView - committee.FirstViewAfterWarmup + 1;",
             "ulong views = decidedView - committee.FirstViewAfterWarmup;"),
         new("execution counts from when the client is told", "Analysis/Metrics/TransactionRecord.cs",

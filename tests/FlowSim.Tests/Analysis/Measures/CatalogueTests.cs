@@ -51,6 +51,8 @@ public sealed class CatalogueTests
                 .Select(field => (MetricDefinition)field.GetValue(null)!),
         ];
         Assert.That(defined, Is.Not.Empty);
-        Assert.That(defined.Except(MetricCatalogue.WithPeriods).Select(metric => metric.Name), Is.Empty);
+        // No file can name a sign, which is only a part of the symptoms in a period.
+        Assert.That(defined.Except([.. MetricCatalogue.WithPeriods, .. SymptomSigns.All]).Select(metric => metric.Name),
+            Is.Empty);
     }
 }

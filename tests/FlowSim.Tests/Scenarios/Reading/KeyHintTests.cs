@@ -40,7 +40,7 @@ public sealed class KeyHintTests
     [TestCase("crash.for", "faults.crash.during, faults.crash.loses")]
     [TestCase("weather.rain", "no parameter has such a path ('flowsim schema' lists all)")]
     [TestCase("network.delay", "or 'network.extra-rtt.REGION' for one region")]
-    [TestCase("upgrade.operators.downtime", "write what differs under 'upgrade-study'")]
+    [TestCase("upgrade.operators.downtime", "write 'operators.downtime' under 'upgrade-study' instead")]
     [TestCase("duration.time", "the length of a run; write a scenario for each value")]
     [TestCase("duration", "the length of a run; write a scenario for each value")]
     [TestCase("upgrade-study.downtime", "did you mean 'upgrade-study.operators.downtime'?")]

@@ -189,6 +189,7 @@ public sealed class PlanRuleTests
             "also-stop: { consensus: 9 }"), "stagger their stops"),
         ["StrategyRules.WarnOfTooFewLeaders"] = (ByVersion("name: protocol-version",
             "name: when-ready, share: 80%, within: 9"), "write for instance 'within: 18'"),
+        ["PeriodRules.RejectOutsideRun"] = (World("decides: [block-rate:6m..]"), "begins too late"),
         ["FlowGoRules.WarnIfNotInFlowGo"] = (ByVersion("view: 120", "view: 119"), "is not implemented in flow-go"),
     };
 

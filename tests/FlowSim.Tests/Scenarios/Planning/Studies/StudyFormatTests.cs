@@ -79,7 +79,7 @@ public sealed class StudyFormatTests
     [TestCase("sets: [ { name: a, upgrade-study: { time-compression: 2 } } ]", "could then come from the factor")]
     [TestCase("sets: [ { name: a, upgrade-study: { rare-cause: { event: restore } } } ]", "it chooses the seeds")]
     [TestCase("sets: [ { name: a, epoch: { target-view-time: 1s } } ]", "share one activation time and height")]
-    [TestCase("sets: [ { name: a, upgrade: { operators: { downtime: 1s } } } ]", "write what differs under")]
+    [TestCase("sets: [ { name: a, upgrade: { operators: { downtime: 1s } } } ]", "write 'operators.downtime'")]
     [TestCase("sets: [ { name: a }, { name: b, upgrade-study: { rollout: { over: 5s } } } ]", "(in set 'b')")]
     [TestCase("sets: [ { name: a }, { name: b, cruise-ctl-enabled: false } ]", "write 'cruise-ctl-enabled: true'")]
     [TestCase("sweep: { target-view-time: [700ms, 800ms] }", "share one activation time and height")]
