@@ -84,7 +84,7 @@ public sealed class ThresholdTableTests
         using Tiny tiny = new(Text(keys));
         (int code, string output, string error) = tiny.AsTyped("run");
         ScenarioResult result = tiny.LastResult ?? throw new AssertionException(error);
-        OneScreen.AssertFits(output, tiny.Scenario, tiny.Results);
+        OneScreen.AssertFits(output, tiny.Scenario);
         return (code, result);
     }
 }

@@ -1,6 +1,5 @@
 using System.Text.Json;
 using System.Text.RegularExpressions;
-using FlowSim.Tests.Generated;
 
 namespace FlowSim.Tests.Answers;
 
@@ -143,7 +142,7 @@ public sealed class TopicPairTests
             // An assumption is printed as a clause, without its capital and its full stop.
             int missing = answer.ClaimsIn(Section.Assumptions).Count(claim => !text.Contains(claim.Sentence[1..^1]));
             Match count = Regex.Match(isShort ? text : "", @"; (\d+) more in --details\.");
-            Assert.That(count.Success ? count.Groups[1].Value : "0", Is.EqualTo(Choices.Text(missing)), format);
+            Assert.That(count.Success ? count.Groups[1].Value : "0", Is.EqualTo($"{missing}"), format);
         }
     }
 
