@@ -22,6 +22,9 @@ internal sealed class TableColumns(Outcomes outcomes, ArmLabels labels)
     private IEnumerable<FindingScope> AffectedScopes => outcomes.All.Where(finding => finding.HasRunCounts)
         .SelectMany(finding => finding.Occurrences, (_, found) => result.ScopeInSamples(found.Scope));
 
+    /// <summary>The name of a sweep's only series would repeat above every level.</summary>
+    private bool HasSeveralSeries => result.Sets.Any(set => Locate(set).Series != Locate(result.Sets[0]).Series);
+
     /// <summary>The factor whose levels the headings give without its name.</summary>
     public string Axis => result.Map?.XName ?? result.Sweep?.Key
         ?? result.Sets.SelectMany(AxesOf).Select(LevelNames.NameFactor).FirstOrDefault("");
@@ -67,7 +70,7 @@ internal sealed class TableColumns(Outcomes outcomes, ArmLabels labels)
         [
             hasConditions ? BugTable.Heading(result, condition) : null,
             .. levels.Skip(1).Select(level => $"{level.Factor} {level.Label}"), levels.FirstOrDefault()?.Label,
-            result.Sets.Count > 1 || !result.IsInFlowGo(set) ? series : null,
+            HasSeveralSeries || !result.IsInFlowGo(set) ? series : null,
         ];
         string[] names = [.. parts.OfType<string>().Where(name => name is not "")];
         Column column = new(names.LastOrDefault(""))

@@ -26,8 +26,8 @@ internal sealed record ChartAgreement(string Name, ExportedFigure Figure, Scenar
 
     public IEnumerable<string> Faults()
     {
-        // A grid's figure is of another result, which has the rates of its cells.
-        if (Name is "divergence" && Result.Divergence is null) return [];
+        // The figure of a grid or map is of another result, which has the rates of its cells.
+        if (Name is "divergence" && (Result.Divergence is null || Result.IsMapOrGrid)) return [];
         if (Charts is []) return ["the table has no such chart"];
         IEnumerable<string> texts = [Result.Question, "nodes", "run", .. Charts.SelectMany(TextsOf)];
         return texts.Where(text => !Figure.Has(text)).Select(text => $"lacks '{text}'").Concat(MisplacedMarks());

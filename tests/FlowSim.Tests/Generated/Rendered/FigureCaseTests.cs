@@ -19,8 +19,8 @@ public sealed class FigureCaseTests
             Latencies, "sets: [{ name: shipped }, { name: faster, epoch: { target-view-time: 600ms } }]",
             "conditions: [{ name: outage, faults: [{ crash: { role: execution, count: 2 }, during: 20s.. }] }]");
 
-        foreach (string name in (string[])["decides", "trade-off"])
-            Assert.That(figures[name].Figure.Text, Does.Match("⚠ [^⚠]*halted[^⚠]* 2 of 2").And.Contain("Cross"), name);
+        Assert.That(figures["decides"].Figure.Text, Does.Match("⚠ [^⚠]*halted[^⚠]* 2 of 2").And.Contain("Cross"));
+        Assert.That(figures["trade-off"].Figure.Text, Does.Match("⚠ [^⚠]*outage[^⚠]*halted[^⚠]* 2 of 2"));
     }
 
     [Test]

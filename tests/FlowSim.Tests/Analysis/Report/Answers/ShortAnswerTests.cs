@@ -99,8 +99,10 @@ public sealed class ShortAnswerTests
         tiny.AsTyped("run", "--set", "rolling", "--seed", "1");
         PageAnswer story = tiny.PartsShown();
         Assert.That(story.Answer[0], Does.Match(@"^\w+ halted "));
-        Assert.That(story.Timeline.Select(entry => entry.Text), Has.Some.Match(@"\w+-00\d.* at block \d+"));
         Assert.That(story.AffectedBy("halt"), Is.EqualTo(["1"]));
+        // The harms fill the screen.
+        Assert.That(tiny.AsTyped("run", "--set", "rolling", "--seed", "1", "--details").Output,
+            Does.Match(@"\w+-00\d.* at block \d+"));
         using Tiny calm = new(Study);
         calm.AsTyped("run", "--set", "protocol-version", "--seed", "1");
         Assert.That(calm.PartsShown().Absent, Does.Contain("a diverged node"));

@@ -103,8 +103,8 @@ public sealed class TourAnswerTests
             decides: [wait-to-finality-p50, wait-to-finality-p99]
             sets: [ { name: defaults }, { name: long, hotstuff-min-timeout: 2500ms } ]
             expect: [ { metric: wait-to-finality-p50, max: 4s } ]
-        """), Does.Match(@"disturbance 3\.\d+ s [45]\.\d+ s, likely worse vs defaults \(90% CI\) \S+ \(\S+ to \S+\)")
-        .And.Contain("≤ 4 s in the worst two minutes"));
+        """, "--details"), Does.Match(@"disturbance 3\.\d+ s [45]\.\d+ s, likely worse")
+        .And.Match(@"vs defaults \(90% CI\) \S+ \(\S+ to \S+\)").And.Contain("≤ 4 s in the worst two minutes"));
 
     private static string Printed(string scenario, params string[] options)
     {
