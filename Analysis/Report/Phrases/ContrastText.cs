@@ -12,7 +12,7 @@ namespace FlowSim.Analysis.Report;
 /// <summary>Phrases for the comparison of two sets in one metric.</summary>
 internal static class ContrastText
 {
-    public const string NotTested = "not tested", Unpaired = "unpaired";
+    public const string NotTested = "not tested", Unpaired = "unpaired", NotMeasured = "not measured";
 
     /// <summary>The one verdict on a comparison, in the table, charts and sentences. Null if the sets have the same
     /// values, or differ in a way that is neither good nor bad.</summary>
@@ -39,7 +39,7 @@ internal static class ContrastText
     /// <summary>For a sentence on a gain or loss: its verdict or, without one, what the values do.</summary>
     public static string Word(Contrast change) => VerdictOf(change)?.Word() ?? change switch
     {
-        { Verdict: VerdictKind.NotMeasured } => "not measured",
+        { Verdict: VerdictKind.NotMeasured } => NotMeasured,
         _ when change.Verdict is VerdictKind.Identical || HasSameRuns(change) => "identical",
         _ => (change.IsSignificant ? "" : "likely ") + (IsHigher(change) ? "higher" : "lower"),
     };
@@ -82,7 +82,7 @@ internal static class ContrastText
     /// <summary>Both sets' values, as in <c>1.83 s vs 0.59 s</c>.</summary>
     public static RichText Values(Contrast contrast)
     {
-        if (contrast.Compared is not ({ } set, { } reference)) return "not measured";
+        if (contrast.Compared is not ({ } set, { } reference)) return NotMeasured;
         MetricFormatter format = new(contrast);
         return Say($"{FormattedValue.Of(set, format.Notation)} vs {FormattedValue.Of(reference, format.Notation)}")
             + (format.AbsolutePrefix.Length > 0 ? " in absolute value" : "");
@@ -130,6 +130,7 @@ internal static class ContrastText
         { IsUnpaired: true } => Unpaired,
         { IsUntested: true } => NotTested,
         { IsDiluted: true } => "unequal periods",
+        { Verdict: VerdictKind.NotMeasured } => NotMeasured,
         _ => null,
     };
 

@@ -25,7 +25,7 @@ public sealed class DecidingKeysTests
         "scenarios[]/divergence-window/during", "scenarios[]/conditions[]/chance", "scenarios[]/tags",
         "scenarios[]/sets[]/description", "scenarios[]/compressed/real-downtime", "scenarios[]/sweep-each-set",
         "scenarios[]/divergence-window/overtime/during", "scenarios[]/divergence-window/bug-memory",
-        "scenarios[]/divergence-window/pause", "scenarios[]/expanded",
+        "scenarios[]/divergence-window/pause", "scenarios[]/expanded", "scenarios[]/upgrade/rollouts[]/name",
     ];
 
     /// <summary>Keys that have only one value, some as long as the worlds name no other file.</summary>
@@ -67,6 +67,8 @@ public sealed class DecidingKeysTests
                 if (key is "scenarios[]/upgrade-study/rare-cause") continue;
                 // They need a program that registers a procedure; ProcedureFormatTests tries them.
                 if (key.Split('/').Any(part => part is "procedure" or "procedure-settings")) continue;
+                // They exclude the worlds' paces, or name another rollout; OperatorPlanTests tries them.
+                if (key.Split('/') is [_, "upgrade", "rollouts[]", "one-by-one" or "after", ..]) continue;
                 // Only FlowSim writes them; OpenEndTests tries them.
                 if (key is "scenarios[]/duration/earliest" or "scenarios[]/duration/follow-up") continue;
                 // It needs several clusters, which the worlds lack; ClusterSelectorTests tries it.

@@ -69,7 +69,7 @@ public sealed class RuleHostTests
             ("waves: 7, over: 5m", "waves: 3, over: 3m"));
         int seeds = Sizes.Of(1, full: 2);
         string[] run = ["--seeds", $"{seeds}", "--workers"];
-        string answer = Call(files, "run", [.. run, "1"]);
+        string answer = Call(files, "run", [.. run, "1", "--details"]);
         Assert.That(answer, Does.Contain($"{9 * seeds} runs simulated").And.Contain("The procedure left nodes"));
         Assert.That(Call(files, "explain", "--scenario", "own-procedure@common-bug", "--set",
             "own-canary", "--seed", "1"), Does.Contain("so it is rolled back").And.Not.Contain("halt"));

@@ -100,7 +100,7 @@ public sealed class CompareCommandTests
             Does.Match(@"\n\| metric +\| unit +\| slow \(baseline\) +\| base +\| paired change "));
         Assert.That(tiny.Call("compare", "--all-metrics").Output, Does.Contain("| view-time-p50 "));
         string asked = tiny.Call("compare", "--metrics", "tx-seal-p50").Output;
-        Assert.That(asked, Does.Match(@"\| tx-seal-p50 .*\n.*\n.* not measured"));
+        Assert.That(asked, Does.Match(@"\| tx-seal-p50 .*\n.*\n.* \(not measured\)"));
     }
 
     /// <summary>No node gives up with a timeout of 3 s, which two seeds cannot show.</summary>

@@ -99,7 +99,7 @@ public sealed class LiveComparisonTests
             string line = EditLines(screen)
                 .Single(text => text.StartsWith($"{edited} vs {unedited}: ", StringComparison.Ordinal));
             string values = Regex.Replace(line, @" over [\d.]+\smin", "");
-            Assert.That(Regex.Matches(values, @"\d[\d.]*").Select(number => LiveControl.NumberOf(number.Value)),
+            Assert.That(Regex.Matches(values, @"\d+(\.\d+)?").Select(number => LiveControl.NumberOf(number.Value)),
                 Is.EqualTo([Diverged(edited), Diverged(unedited)]).Within(0.051), line);
         }
 
