@@ -14,30 +14,40 @@ internal sealed partial class TableWriter
     private readonly int[] shown, widths;
 
     private readonly int labelWidth;
-    private readonly bool fits;
+    private readonly bool fits, wrapsLabels;
+    private int? height;
 
     private TableWriter(TableLayout layout, int[] shown, int width, int headingLines)
     {
         (this.layout, this.shown) = (layout, shown);
-        widths = Array.ConvertAll(shown, place => layout.Lines.Max(line => line.Cells[place].Text.Length));
+        widths = Array.ConvertAll(shown, place => WidthOfCells(layout, place));
 
         // A group's last column widens until the group's heading fits.
         foreach ((string heading, Range span) in layout.Headings.Reverse().SelectMany(SpansOf))
-            widths[span.End.Value - 1] += Math.Max(0, NarrowestWidth(heading, headingLines) - WidthOf(span));
+            widths[span.End.Value - 1] += WidenFor(heading, headingLines, WidthOf(span)) - WidthOf(span);
         int fullWidth = layout.Lines.Max(line => LabelOf(line).Length), room = width - WidthOf(..) - 2 * Gap;
 
         // A word that is wider than its column would push the cells aside.
-        int leastWidth = layout.Lines.DistinctBy(LabelOf).SelectMany(line => WrapLabel(line, MinLabelWidth))
+        int leastWidth = room >= fullWidth ? fullWidth : layout.Lines.DistinctBy(LabelOf)
+            .SelectMany(line => WrapLabel(line, MinLabelWidth))
             .Select(words => words.Length).Append(MinLabelWidth).Max();
         fits = room >= Math.Min(fullWidth, leastWidth);
         labelWidth = Math.Min(fullWidth, Math.Max(room, leastWidth));
+        wrapsLabels = labelWidth < fullWidth;
     }
 
+    private int Height => height ??= ListLines().Count();
+
     /// <summary>The lines that a table fills, with its caption; null if it is too wide.</summary>
-    public static int? HeightOf(TableLayout layout, int width) =>
-        Lowest(layout, [.. Enumerable.Range(0, layout.Lines[0].Cells.Count)], width) is { fits: true } writer
-            ? TerminalLines.Wrapped(layout.Caption, width, "  ").Count() + writer.ListLines().Count()
+    public static int? HeightOf(TableLayout layout, int width)
+    {
+        // Most forms that are tried are too wide by their cells alone, which is quick to see.
+        int[] all = [.. Enumerable.Range(0, layout.Lines[0].Cells.Count)];
+        if (all.Sum(place => WidthOfCells(layout, place) + Gap) > width) return null;
+        return Lowest(layout, all, width) is { fits: true } writer
+            ? TerminalLines.Wrapped(layout.Caption, width, "  ").Count() + writer.Height
             : null;
+    }
 
     /// <summary>Writes a table. One that is too wide is split into blocks, each of which repeats the labels.</summary>
     public static void Write(TextWriter text, TableLayout layout, int width)
@@ -58,9 +68,17 @@ internal sealed partial class TableWriter
     }
 
     /// <summary>The way to wrap the headings that needs the fewest lines, preferring those that fit.</summary>
-    private static TableWriter Lowest(TableLayout layout, int[] shown, int width) =>
-        Enumerable.Range(1, MaxHeadingLines).Select(lines => new TableWriter(layout, shown, width, lines))
-            .MinBy(writer => writer.fits ? writer.ListLines().Count() : int.MaxValue)!;
+    private static TableWriter Lowest(TableLayout layout, int[] shown, int width)
+    {
+        // None is lower than one in which nothing wraps.
+        TableWriter unwrapped = new(layout, shown, width, headingLines: 1);
+        if (unwrapped is { fits: true, wrapsLabels: false }) return unwrapped;
+        return Enumerable.Range(2, MaxHeadingLines - 1).Select(lines => new TableWriter(layout, shown, width, lines))
+            .Prepend(unwrapped).MinBy(writer => writer.fits ? writer.Height : int.MaxValue)!;
+    }
+
+    private static int WidthOfCells(TableLayout layout, int place) =>
+        layout.Lines.Max(line => line.Cells[place].Text.Length);
 
     private static void WriteLine(TextWriter text, Piece[] line)
     {
@@ -132,24 +150,37 @@ internal sealed partial class TableWriter
     private static IEnumerable<string> WrapLabel(LayoutLine line, int width) =>
         TerminalLines.Wrapped(LabelOf(line), width, line.IsNote ? "   " : " ");
 
-    /// <summary>The smallest width at which a heading takes at most so many lines.</summary>
-    private static int NarrowestWidth(string heading, int lines)
+    /// <summary>The smallest width, from a given one on, at which a heading takes at most so many lines.</summary>
+    private static int WidenFor(string heading, int lines, int width)
     {
-        int room = WrapHeading(heading, 0).Select(word => word.Length).Append(heading.Length / lines).Max();
-        while (WrapHeading(heading, room).Length > lines) room++;
+        if (heading.Length <= width) return width;
+        string[] words = SplitWords(heading);
+        int room = words.Select(word => word.TrimEnd().Length).Append(heading.Length / lines).Append(width).Max();
+        while (FindLines(words, room).Count() > lines) room++;
         return room;
     }
 
     private static string[] WrapHeading(string heading, int room)
     {
-        List<string> lines = [];
-        foreach (string word in Breaks().Split(heading).Where(word => word is not ""))
+        string[] words = SplitWords(heading);
+        return [.. FindLines(words, room).Select(line => string.Concat(words[line]).TrimEnd())];
+    }
+
+    /// <summary>Each word keeps the space after it.</summary>
+    private static string[] SplitWords(string heading) =>
+        Array.FindAll(Breaks().Split(heading), word => word is not "");
+
+    private static IEnumerable<Range> FindLines(string[] words, int room)
+    {
+        int first = 0, length = 0;
+        for (int i = 0; i < words.Length; length += words[i++].Length)
         {
-            if (lines is [] || lines[^1].Length + word.TrimEnd().Length > room) lines.Add(word);
-            else lines[^1] += word;
+            if (i == first || length + words[i].AsSpan().TrimEnd().Length <= room) continue;
+            yield return first..i;
+            (first, length) = (i, 0);
         }
 
-        return [.. lines.Select(line => line.TrimEnd())];
+        if (first < words.Length) yield return first..;
     }
 
     /// <summary>Matches after a space or a plus sign, but not between a number and its unit.</summary>

@@ -73,10 +73,11 @@ internal static class WritingCommands
 
     public static (int Code, string Output, string Error) Run(Written files, string command)
     {
+        string[] words = [.. command.Split(' ').Select(word => word.StartsWith('@') ? files.PathOf(word[1..]) : word)];
+        // Its full garbage collections would stop all other tests.
+        if (words is ["bench", ..]) return TestedProgram.Call(words);
         using StringWriter output = new(), error = new();
-        int code = CommandLine.Run([.. command.Split(' ').Select(word => word.StartsWith('@')
-            ? files.PathOf(word[1..])
-            : word)], output, error);
+        int code = CommandLine.Run(words, output, error);
         return (code, output.ToString(), error.ToString());
     }
 }
