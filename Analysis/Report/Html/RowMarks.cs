@@ -13,7 +13,8 @@ internal sealed class RowMarks(Table table, Row row, bool isOfChanges = false)
     /// <summary>Gives the values of a column's single runs, in the unit of its cell's value.</summary>
     public Func<Row, int, IEnumerable<double>> ListRuns { get; init; } = (_, _) => [];
 
-    public string Label => row.Label;
+    /// <summary>What the values measure. A table has a unit in square brackets, and a chart in round ones.</summary>
+    public string Label { get; } = (row.Quantity ?? row.Label).Replace('[', '(').Replace(']', ')');
 
     /// <summary>The label with the level of the intervals, such as <c>Halted runs (95% CI)</c>.</summary>
     public string Title => Label + IntervalSuffix;

@@ -110,6 +110,9 @@ internal sealed record Row(string Code, string Label, RowKind Kind, IReadOnlyLis
     /// <summary>The metric behind a row whose code names none; null otherwise.</summary>
     public string? Metric { get; init; }
 
+    /// <summary>What its values measure, if the label names a bound on that instead; null otherwise.</summary>
+    public string? Quantity { get; init; }
+
     /// <summary>Its period, if another row has its metric in the period that matters most. It is then cut before the
     /// harms.</summary>
     public Period? SidePeriod { get; init; }

@@ -18,11 +18,22 @@ internal static class BoundRows
             checks.ToLookup(check => ((string?)check.Set, check.Condition));
         Cell[] cells = HarmRows.WorstCells(columns, scope =>
             byScope[(scope.Set, scope.Condition ?? result.Conditions[0])].Select(CellOf).FirstOrDefault(Cell.Empty));
-        string label = MetricFormatter.Capitalized(BoundText.Name(worst)) + BoundText.DescribeScope(result);
+        string suffix = BoundText.DescribeScope(result)
+            + (worst is { AppliesToEachRun: true, Runs: > 1 } ? ", worst run" : "");
         return new Row(Invariant($"{Strings.NameOf(worst.Key)}:{worst.Entry}"),
-            worst is { AppliesToEachRun: true, Runs: > 1 } ? $"{label}, worst run" : label,
+            MetricFormatter.Capitalized(BoundText.Name(worst)) + suffix,
             worst.Verdict is BoundVerdict.Met ? RowKind.MetBound : RowKind.MissedBound, cells)
-        { Range = new(worst.Min, worst.Max) };
+        { Range = new(worst.Min, worst.Max), Quantity = MetricFormatter.Capitalized(NameQuantity(worst)) + suffix };
+    }
+
+    private static string NameQuantity(BoundResult bound)
+    {
+        MetricFormatter metric = new(bound.Source.Limit.Metric, []);
+        string name = (bound.IsRelative ? metric.DisplayName : metric.Label) + BoundText.NamePeriod(bound);
+        if (bound.Than is not null) name = $"change in {name} vs {bound.Than}";
+
+        // An expectation judges each run's signed value.
+        return bound is { Key: not BoundKey.Expect, Source.Limit.IsOnAbsoluteValue: true } ? $"absolute {name}" : name;
     }
 
     private static Cell CellOf(BoundResult check)

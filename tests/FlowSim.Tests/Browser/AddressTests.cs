@@ -131,9 +131,9 @@ public sealed class AddressTests
         Assert.That(await report.Text("[aria-selected=true]"), Is.EqualTo(tab));
     }
 
-    [TestCase("Longest stall of finalization", 145, 175, "Finalization st")]
-    [TestCase("Longest stall of sealing", 10, 100, "Sealing st")]
-    [TestCase("Slow transactions", 10, 100, "Sealing st")]
+    [TestCase("Longest gap in finalization", 145, 175, "Finalization st")]
+    [TestCase("Longest gap in sealing", 10, 100, "Sealing st")]
+    [TestCase("Transactions unsealed after 30 s", 10, 100, "Sealing st")]
     public async Task A_cell_opens_its_own_event(string row, int from, int until, string caption)
     {
         await using OpenReport report = await OpenReport.Open(browser, Lone);
@@ -152,7 +152,7 @@ public sealed class AddressTests
         await using OpenReport report =
             await OpenReport.Open(browser, Path.Combine(SmallStudies.Of("divergence").Results, "s.html"));
         await report.Page.EvaluateExpressionAsync("[...document.querySelectorAll('#table tr')]"
-            + ".find(row => row.textContent.includes('[crash-loop]')).querySelector('button').click()");
+            + ".find(row => row.textContent.includes('crashed repeatedly')).querySelector('button').click()");
         Assert.That(await report.Text(".lists [aria-pressed=true]"), Does.StartWith("execution-"));
         Assert.That(await report.Text(".chapter[aria-current]"), Does.Contain("offline"));
     }

@@ -77,7 +77,7 @@ public sealed class CopyingTests
         Assert.That(Split(sheet)[1][1..], Is.EqualTo(["'mar-1", "fast"]), "a spreadsheet would read a date");
         Assert.That(Split(sheet)[2..(2 + layout.Lines.Count)].Select(row => row.Select(cell => cell.TrimStart('\''))),
             Is.EqualTo(layout.Lines.Select(line => line.Cells.Select(cell => cell.Text).Prepend(line.Label))));
-        Assert.That(markdown, Does.Contain("| mar-1 | fast |").And.Not.Contain("'"));
+        Assert.That(markdown, Does.Contain("| mar-1 | fast |").And.Not.Match(@"\B'"));
         Assert.That((string[])[sheet, markdown], Has.All.Contain("vs mar-1").And.All.Contain("5 nodes")
             .And.All.Contain(Build.Name));
     }

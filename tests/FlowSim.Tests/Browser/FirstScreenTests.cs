@@ -67,15 +67,19 @@ public sealed class FirstScreenTests
         }
     }
 
-    [TestCase("divergence", "[crash-loop]", "diverge")]
-    [TestCase("cruise", "Longest stall of finalization", "Finalization st")]
-    public async Task Each_count_opens_a_run_of_its_set_with_that_problem(string kind, string code, string told)
+    [TestCase("divergence", "crashed repeatedly", "diverge")]
+    [TestCase("cruise", "Longest gap in finalization", "Finalization st")]
+    public async Task Each_count_opens_a_run_of_its_set_with_that_problem(string kind, string label, string told)
     {
         await using OpenReport report = await Open(kind);
-        string counts = "[...[...document.querySelectorAll('#table tr')]"
-            + $".find(row => row.textContent.includes('{code}')).querySelectorAll('button')]";
-        string[] sets = await report.Value<string[]>(counts
-            + ".map(one => one.closest('table').tHead.lastChild.cells[one.parentNode.cellIndex].textContent)");
+
+        // The sets head either the columns or, after their condition, the rows.
+        const string Heading = "one.closest('table').tHead.lastChild.cells[one.parentNode.cellIndex].textContent";
+        const string Line = "one.closest('tr')";
+        string counts = "[...document.querySelectorAll('#table td button')]"
+            + $".filter(one => ({Heading} + {Line}.textContent).includes('{label}'))";
+        string[] sets = await report.Value<string[]>(
+            $"{counts}.map(one => {Heading}.includes('{label}') ? {Line}.cells[1].textContent : {Heading})");
         Assert.That(sets, Is.Not.Empty);
         foreach ((int index, string set) in sets.Index())
         {
@@ -103,8 +107,8 @@ public sealed class FirstScreenTests
         await using OpenReport report = await Open("divergence");
         await Activate(".square:has(.diverged)");
         await Activate(".lists .keys button:nth-child(2)");
-        int diverged = ResultOf("divergence").Divergence!.Arms.Single(arm => arm.Set is "rolling").Cases
-            .Count(windowed => windowed.DivergedInWindow);
+        int diverged = ResultOf("divergence").Divergence!.Arms
+            .Single(arm => arm.Set is "rolling+all+1").Cases.Count(windowed => windowed.DivergedInWindow);
         Assert.That(await report.Texts(".case"), Has.Length.EqualTo(diverged));
         await Activate(".case:last-child");
         string command = await report.Text("#command");

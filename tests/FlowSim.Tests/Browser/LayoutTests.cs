@@ -55,11 +55,12 @@ public sealed class LayoutTests
         """;
 
     /// <summary>A quantity, and then its unit in brackets.</summary>
-    private const string WithUnit = @"^(?!(rate|share|value) \()[\w ,-]{6,} \([\w%/ ]+[,;)]";
+    private const string WithUnit = @"^(?!(rate|share|value) \()[\w ,'-]{6,} \([\w%/* ]+[,;)]";
 
     /// <summary>The titles of axes that count something, or list a factor's values with their units.</summary>
     private static readonly Regex WithoutUnit = new("^(View|block height|percentile|offline|timeout|strategy|criterion"
         + "|risk per .+|min timeout|(refused|lost) transactions.*|transactions (unsealed|overdue) .+"
+        + "|seals without approvals.*"
         + "|(difference in )?(operator actions|local timeouts|diverged .*nodes per upgrade).*)$");
 
     /// <summary>The axis titles that each figure must have.</summary>
@@ -168,10 +169,17 @@ public sealed class LayoutTests
             string text = await page.EvaluateExpressionAsync<string>(
                 "[...document.querySelectorAll('text')].map(one => one.textContent.trim()).join(' ')");
             text = text.Replace(" after the recovery (", " (");
-            // The outage of the cruise study gives a trade-off between two periods of its latency.
-            string key = (kind, name) is ("cruise", "trade-off") ? "decides" : name;
-            wrong.AddRange(OfFigures.GetValueOrDefault(key, ["its titles in this test"])
-                .Where(title => !text.Contains(title))
+            string[] titles = (kind, name) switch
+            {
+                // The outage of the cruise study gives a trade-off between two periods of its latency.
+                ("cruise", "trade-off") => OfFigures["decides"],
+
+                // An upgrade study that names no metric is about its harms.
+                ("divergence", "decides") => ["runs with a divergence (%)"],
+                ("fork", "decides") => ["finalization halted (%)", "nodes diverged (%)"],
+                _ => OfFigures.GetValueOrDefault(name, ["its titles in this test"]),
+            };
+            wrong.AddRange(titles.Where(title => !text.Contains(title))
                 .Concat(Regex.Matches(text, @"\b(calm|NaN)\b").Select(word => word.Value))
                 .Concat(await page.EvaluateExpressionAsync<string[]>(Collisions))
                 .Select(candidate => $"{name}: {candidate}"));

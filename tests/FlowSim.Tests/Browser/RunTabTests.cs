@@ -273,6 +273,7 @@ public sealed class RunTabTests
         PlayedRun played = new(observer.Measure(Simulation.Run(spec, [observer])), spec);
         await File.WriteAllBytesAsync(eventful.PathOf("names.html"), PageOf(played));
         await using OpenReport report = await OpenReport.Open(browser, eventful.PathOf("names.html"));
+        await report.ChooseTab("Replay");
         await report.Page.ClickAsync(".node");
         Assert.That(await report.Texts(".node title, .stage h2, .lists [aria-pressed=true]"),
             Is.Not.Empty.And.All.Contain(SomePage.Hostile));

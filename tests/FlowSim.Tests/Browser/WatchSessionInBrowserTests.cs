@@ -60,7 +60,7 @@ public sealed class WatchSessionInBrowserTests
         await meeting.Page.GoToAsync(new Uri(await meeting.Download("#save-report", "s-live.html")).AbsoluteUri);
         await meeting.Until("document.documentElement.dataset.ready");
         Assert.That(await meeting.Text("#question"), Does.StartWith("Which is faster?").And.EqualTo(saved.Question));
-        Assert.That(await meeting.Text("#results"), Does.Contain("candidate"));
+        Assert.That(await meeting.Text("#table"), Does.Contain("candidate"));
     }
 
     [Test]
