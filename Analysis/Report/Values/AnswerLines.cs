@@ -35,7 +35,7 @@ internal static partial class AnswerLines
     public static string InOneLine(string claim)
     {
         if (!claim.Contains('\n')) return claim;
-        string[] sentences = claim.Replace($":\n{Indent}", ": ").Replace($".\n{Indent}", ". ")
+        string[] sentences = claim.Replace($":\n{Indent}", ": ").Replace($".\n{Indent}", "; ")
             .Replace($"\n{Indent}", "; ").Split('\n');
         return string.Join(' ', sentences.Select(sentence => $"{sentence.TrimEnd('.')}."));
     }

@@ -41,9 +41,7 @@ internal sealed class LenientSchema
         JsonObject usual = CopyWithout(schema, "description", Spellings.Keyword);
         JsonObject[] declared = [.. (schema[Spellings.Keyword] as JsonArray ?? []).Select(form => form!.AsObject())];
         List<JsonObject> forms = [.. FormsOf(usual, key)];
-        // A declared pattern already covers the keywords, and more of them than the usual form offers.
-        bool declaresPattern = Array.Exists(declared, form => form["pattern"] is not null);
-        if (WordsOf(usual) is [_, ..] words && !declaresPattern)
+        if (WordsOf(usual) is [_, ..] words && !Array.Exists(declared, form => MatchesAll(form, words)))
             forms.Add(DefineSpelling(Spellings.Text(Spellings.Words(words)), key));
         forms.AddRange(declared.Select(form => DefineSpelling(form, key)));
         JsonObject widened = AnyOf([.. forms]);
@@ -80,6 +78,10 @@ internal sealed class LenientSchema
         .. (schema["enum"]?.AsArray().AsEnumerable() ?? [schema["const"]])
             .Where(word => word?.GetValueKind() is JsonValueKind.String).Select(word => word!.ToString()),
     ];
+
+    /// <summary>Whether a declared form has a pattern for the keywords, so that they need no second one.</summary>
+    private static bool MatchesAll(JsonObject form, string[] words) =>
+        form["pattern"] is { } pattern && Array.TrueForAll(words, new Regex(pattern.ToString()).IsMatch);
 
     /// <summary>The values that YAML reads as numbers or booleans, although a pattern means their text. Sample texts
     /// show which of those the pattern accepts.</summary>

@@ -26,6 +26,14 @@ internal sealed class StudyAssumptions(StudyVariant[] variants,
         return paragraphs.Select(sentences => string.Join(' ', sentences)).Where(text => text.Length > 0);
     }
 
+    /// <summary>A paragraph for each condition that gives the release another bug.</summary>
+    public IEnumerable<string> DescribeBugsUnder(IEnumerable<ModelVariant> conditions) =>
+        from condition in conditions
+        let own = variantsOfAllConditions.Where(variant => variant.Overrides.SequenceEqual([condition]))
+        let bug = new StudyAssumptions([.. own], variantsOfAllConditions, firstSet, overlays).DescribeBug().ToArray()
+        where bug is not [] && !bug.SequenceEqual(DescribeBug())
+        select $"Under '{condition.Name.Text}': {string.Join(' ', bug)}";
+
     private IEnumerable<string> DescribePeriod()
     {
         bool hasRollout = variantsOfAllConditions.Any(variant => variant.Study.HasWaves

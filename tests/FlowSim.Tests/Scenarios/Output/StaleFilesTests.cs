@@ -153,7 +153,8 @@ public sealed class StaleFilesTests
     [Test, Long]
     public void Another_question_leaves_the_files_that_it_would_in_an_empty_folder()
     {
-        using Tiny edited = new(Upgrade);
+        // The figure is drawn only if a node diverges.
+        using Tiny edited = new(Upgrade.Replace("5%", "100%"));
         using Tiny fresh = new();
         edited.Run("--figures");
         Assert.That(edited.DerivedFiles().Keys, Is.SupersetOf((string[])["divergence-rates.csv", "divergence.png"]));

@@ -154,7 +154,7 @@ public sealed class StudyBugTests
         Assert.That(((DivergencePicture)result.Picture()!).Groups.Select(group => group.Rows.Count),
             Is.EqualTo([2, 2, 2]));
         Assert.That(answer.Failures, Has.Some.Contain("so the health gate stopped the rollout in 2 of 2 runs"));
-        Assert.That(result.InDetails(), Has.Some.Contains("7.2 s"));
+        Assert.That(result.InDetails(), Has.One.Match("^Under 'cache': .* 7.2 s").And.One.Match("^Under 'change': "));
     }
 
     /// <summary>Both plans fail in every run: one halts before it can seal anything, and the other seals.</summary>

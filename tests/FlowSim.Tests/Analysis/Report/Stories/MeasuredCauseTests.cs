@@ -154,7 +154,7 @@ public sealed class MeasuredCauseTests
         tiny.Run();
 
         Assert.That(tiny.LastResult!.Answer,
-            Does.Match(@"access-down: .*time to seal of the sealed transactions reached (1\d\d s|2\S* min)"));
+            Does.Match(@"Time to seal of the sealed transactions reached (1\d\d s|2\S* min) with access-down"));
     }
 
     [Test]
@@ -196,8 +196,10 @@ public sealed class MeasuredCauseTests
             """);
         tiny.Run();
 
-        Assert.That(tiny.LastResult!.Answer, Does.Match(@"Sealing downtime is [\d.]+ s at 10s and [\d.]+ s at 60s")
-            .And.Not.Match("latency|margin"));
+        Table table = ResultText.Of(tiny.LastResult!).Parts.Table!;
+        Assert.That(table.Places(), Is.EqualTo(["10s", "60s"]));
+        Assert.That(table.Rows.Single(row => row.Kind is RowKind.MissedBound).Texts(), Is.All.Match(@"^[\d.]+ s$"));
+        Assert.That(tiny.LastResult!.Answer, Does.Contain("sealing downtime").And.Not.Match("latency|margin"));
     }
 
     [Test]

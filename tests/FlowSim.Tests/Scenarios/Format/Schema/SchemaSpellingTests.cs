@@ -22,7 +22,7 @@ public sealed class SchemaSpellingTests
         "Ordinary", "Runbook", "Once per upgrade", "Consensus", "consensus, execution", "HCU", "hcu, rolling",
         "Protocol Version", "Flow-Go", "AWS", "Mainnet 2025", "own.yaml", "list.csv", "LIST.CSV", "state.JSON",
         "block-rate", "Block Rate", "wait-to-finality-p99:after", "Wait-To-Finality-P99 After",
-        "block-rate:worst", "block-rate:5m..", "Block Rate: 90s to 3m",
+        "block-rate:worst", "block-rate:5m..", "'Block Rate: 90s to 3m'",
         "a", "Longer timeout", "a_b/c", "a.b", "Zürich", "東京", "70%", "a+b=c", "placement=north-america", "größe=2",
         "--hotstuff-min-timeout=1s", "-hotstuff-min-timeout 1s", "", "[]", "{}", "[1]", "[1s, 2s]", "[a, b]",
     ];

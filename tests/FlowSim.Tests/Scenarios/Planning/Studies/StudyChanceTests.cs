@@ -60,7 +60,8 @@ public sealed class StudyChanceTests
         using Tiny tiny = new(study);
         (int code, string output, _) = tiny.Run();
         Assert.That(code, Is.EqualTo(ExitCode.Ok));
-        Assert.That(output, Does.Contain("Break-even").And.Contain("halts if breaking (20%)"));
+        Assert.That(output, Does.Contain("Break-even").And.Match(@"20%\s+for\s+'breaking'"));
+        Assert.That(tiny.PartsShown().AffectedBy("halt"), Is.EqualTo((string[])["usual breaking: 2"]));
         Assert.That(Estimate(tiny, "usual"), Is.EqualTo(Recomputed(tiny, "usual", 0.2)).Within(1e-3));
         double even =
             tiny.Result().GetProperty("downtime").All("breakEvens").Single().GetProperty("chance").GetDouble();

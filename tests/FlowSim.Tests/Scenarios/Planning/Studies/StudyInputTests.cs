@@ -94,7 +94,7 @@ public sealed class StudyInputTests
                 .Replace("mainnet-2025", Plain));
             (int code, string output, string error) = tiny.Call("sensitivity", "--workers", "1");
             Assert.That(output, Does.Match(@"but\s+identical\s+with\s+staging=10s"), error);
-            Assert.That(output, Does.Match(@"\nswap-delay=x3 +\+15.0 s .* worse\n"), "3 x (10 s - 5 s)");
+            Assert.That(output, Does.Match(@"\n +swap-delay=x3 +\+15\.0 s, worse "), "3 x (10 s - 5 s)");
             Assert.That(code, Is.EqualTo(expected), error);
         }
     }

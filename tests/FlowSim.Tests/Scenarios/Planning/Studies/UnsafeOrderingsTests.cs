@@ -140,8 +140,8 @@ public sealed class UnsafeOrderingsTests
         foreach (string shard in (string[])["1/2", "2/2"]) Assert.That(tiny.Run("--shard", shard).Code, Is.Zero);
         (int code, string output, string error) = tiny.Run();
         Assert.That(code, Is.Zero, error);
-        Assert.That(output, Does.Contain("0 runs simulated").And.Contain("time compressed")
-            .And.Match(@"predicted\s+to\s+lose\s+3\s+or\s+4\s+of\s+4[^\[]*\[halt\]"));
+        Assert.That(output, Does.Contain("0 runs simulated").And.Contain("time compressed"));
+        Assert.That(tiny.PartsShown().CellsOf("halt").Values, Has.One.StartsWith("yes, 3 or 4 of 4"));
 
         string folder = Path.Combine(tiny.Results, "s", "study");
         using var json = JsonDocument.Parse(File.ReadAllText(Path.Combine(folder, "result.json")));

@@ -36,7 +36,7 @@ public sealed class TuneCommandTests
         {
             Assert.That((code, error), Is.EqualTo((ExitCode.Ok, "")));
             Assert.That(Recommended(tiny).Text("flags"), Does.Match("^--hotstuff-min-timeout=[0-9]+ms$"));
-            Wording.Matches("tune.txt", Answer(output));
+            Wording.Matches("tune.txt", Wording.Of(Answer(output)));
             Assert.That(File.ReadAllText(proposals), Does.Contain("name: tuned-1").And.Not.Contain("tune:"));
         }
 
