@@ -86,8 +86,8 @@ public sealed class FileOverviewTests
         string tour = Repository.Text("scenarios.yaml");
         using Tiny tiny = new(Sizes.Of(full: tour, usual: tour
             .Replace("nodes: { collection: 0,", "nodes: { consensus: 7, collection: 0,")
-            .Replace("{ clusters: 4 }", "{ clusters: 1 }")
-            .Replace("seeds: 1..16", "seeds: 1..3")
+            .Replace("{ clusters: 4 }", "{ clusters: 1, workload: { rate: 0.5 } }")
+            .Replace("seeds: 1..16", "seeds: 1..3\n    pipeline: { workload: { rate: 0.5 } }")
             .Replace("consensus: 100, collection: 100, execution: 100, verification: 100, access: 120",
                 "consensus: 8, collection: 7, execution: 3, verification: 4, access: 2")));
         string output = tiny.AsTyped("run", "--tag", "tour").Output;

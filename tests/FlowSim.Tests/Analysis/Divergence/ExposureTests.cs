@@ -196,7 +196,7 @@ public sealed class ExposureTests
     [Test, Long]
     public void The_figures_are_swept_and_keep_their_values_when_they_decide_limit_and_are_checked()
     {
-        using Tiny tiny = new(Restores + "    sweep: { backup-age: [1m, 2m] }\n");
+        using Tiny tiny = new(Restores + "    sweep: { backup-age: [1m, 90s] }\n");
         var swept = Answered.Of(tiny);
         Assert.That(swept.Result.Whole().RowOf(ExposureMetrics.ExposedStarts.Name).Cells.Select(cell => cell.Value),
             Has.Exactly(2).Not.Null);

@@ -114,9 +114,11 @@ public sealed class NetworkReferenceTests
     [Long]
     public void The_order_of_strategies_changes_no_rate()
     {
-        static string[] Rates(string strategies)
+        using Tiny tiny = new();
+        string[] Rates(string strategies)
         {
-            using Tiny tiny = new(SomeStudy.Text($"strategies: [{strategies}], {Rolling}", Network, "seeds: 1..2")
+            File.WriteAllText(tiny.Scenario, SomeStudy
+                .Text($"strategies: [{strategies}], {Rolling}", Network, "seeds: 1..2")
                 .Replace("name: study", "name: tiny"));
             Assert.That(tiny.Run().Code, Is.Zero);
             return File.ReadAllLines(Path.Combine(tiny.Derived, "divergence-rates.csv"));

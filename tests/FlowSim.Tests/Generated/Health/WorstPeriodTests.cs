@@ -117,7 +117,8 @@ public sealed class WorstPeriodTests
               - name: late
                 question: Does a late operator make an HCU slower for clients?
                 profile: mainnet-2026
-                nodes: { consensus: 4, collection: 2, execution: 4, verification: 4, access: 1 }
+                nodes: { consensus: 4, collection: 1, execution: 4, verification: 3, access: 1 }
+                pipeline: { workload: { rate: 0.5 } }
                 seeds: 1..10
                 decides: [tx-seal-p50:during]
                 upgrade-study: { strategies: [hcu], rollout: { over: 1m, roles: execution-and-verification } }

@@ -5,7 +5,7 @@ scenarios:
     name: divergence
     question: How often do nodes diverge under stress?
     profile: mainnet-2026
-    nodes: { consensus: 8, collection: 2, access: 2 }
+    nodes: { consensus: 4, collection: 1, verification: 4, access: 1 }
     pipeline: { workload: { rate: 0.5 } }
     processing: { load-state: 8s }
     seeds: 1..15

@@ -14,8 +14,8 @@ public sealed class TourAnswerTests
     {
         // Under hcu, fewer roles then restart, which gives protocol-version the same drawback against two sets.
         string tour = Repository.Text("scenarios.yaml")
-            .Replace("rate: 1.6", "rate: 0")
-            .Replace("- { metric: tx-unfinished, max: 0 }", "")
+            .Replace("seeds: 1..16", "seeds: 1..16\n    pipeline: { workload: { rate: 0 } }")
+            .Replace("collection: 2, verification: 4, access: 2", "collection: 1, verification: 3, access: 1")
             .Replace("chunks-affected: 0.5%", "chunks-affected: 2%")
             .Replace("rollout: { over: 2m }", "rollout: { over: 2m, roles: execution-and-verification }");
         string answer = Printed(tour, "--scenario", "upgrade-strategies");

@@ -178,7 +178,7 @@ public sealed class MainPictureTests
     public void Many_seeds_give_bars_and_no_divergence_gives_no_heights()
     {
         using Tiny tiny = Run(Upgrade("1..41", "chunks-affected: 0.0001%", "decides: [diverged-nodes]")
-            .Replace("execution: 5", "execution: 2").Replace("[hcu]", "[rolling]"));
+            .Replace("execution: 5", "execution: 2").Replace("[hcu]", "[rolling]").Replace("rate: 0.5", "rate: 0"));
         JsonElement row = PictureOf(tiny).All("groups").Single().All("rows").Single();
 
         Assert.That(row.All("squares"), Is.Empty);

@@ -94,8 +94,9 @@ public sealed class CurveLevelTests
     [Test, Long]
     public void Each_level_of_a_study_has_its_best_arm_in_flow_go()
     {
-        ScenarioResult result =
-            Run(Links, Delays, Study, Written.AllRequireApprovals, "seeds: 1..8", "decides: [sealing-lost]");
+        ScenarioResult result = Run(Links, Delays, Study, "seeds: 1..8", "decides: [sealing-lost]",
+            "nodes: { consensus: 4, collection: 1, execution: 4, verification: 4, access: 1 }",
+            $"pipeline: {{ workload: {{ rate: 0 }}, switches: {{ {Written.ApprovalRequired} }} }}");
         Assert.That(result.Curve!.Levels.SelectMany(level => level.BestInFlowGo!.Winners),
             Is.EqualTo(["hcu+0s", "hcu+100ms"]));
         Assert.That(ResultText.Of(result).Parts.Answer, Has.Some.Contains("among the sets that flow-go has, hcu"));

@@ -9,12 +9,16 @@ public sealed partial class LimitRangeTests
 {
     private const string Metric = "wait-to-finality-p50";
 
+    private const string FewestNodes =
+        "nodes: { consensus: 5, collection: 1, execution: 3, verification: 3, access: 1 }";
+
     private static readonly Dictionary<string, (string[] Keys, string Factor, string[] Levels)> Sweeps = new()
     {
         ["parameter"] = ([], "target-view-time", ["500ms", "600ms", "700ms", "800ms", "850ms"]),
         ["fault"] = ([$"faults: [{SlowLink}]"], "slow-link.extra", ["0s", "10ms", "20ms", "40ms", "80ms"]),
         ["size"] = ([], "consensus-nodes", ["4", "5", "6", "7", "10"]),
-        ["upgrade"] = ([AllRoles, "upgrade-study: { strategies: [protocol-version], rollout: { over: 1m } }"],
+        ["upgrade"] = ([FewestNodes, "pipeline: { workload: { rate: 0 } }",
+                "upgrade-study: { strategies: [protocol-version], rollout: { over: 1m }, observe: 60s }"],
             "chunks-affected", ["1%", "10%", "50%", "100%"]),
     };
 

@@ -27,7 +27,7 @@ public sealed class FailingReleaseTests
     [Test, Long]
     public void A_verifier_that_is_always_busy_stops_no_rollout()
     {
-        PlannedRun run = Rollout("bugs: []", "verification", 4, 5, 1);
+        PlannedRun run = Rollout("bugs: []", "verification", 4, 3, 1);
         using CheckingOperators operators = new(run.Spec, busyWith: 1);
         operators.Follow(run);
         Assert.That((operators.HaveStopped, operators.Passes > 1), Is.EqualTo((false, true)));

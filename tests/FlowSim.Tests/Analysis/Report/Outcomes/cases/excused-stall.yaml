@@ -7,7 +7,8 @@ scenarios:
   - name: late
     question: Which strategy suffers less if four of five execution nodes are upgraded 2 min late?
     profile: mainnet-2026
-    nodes: { consensus: 4, collection: 2, execution: 5, verification: 6, access: 1 }
+    nodes: { consensus: 4, collection: 1, execution: 5, verification: 6, access: 1 }
+    pipeline: { workload: { rate: 0.5 } }
     seeds: 1..8
     upgrade-study:
       strategies: [hcu, component-versions]

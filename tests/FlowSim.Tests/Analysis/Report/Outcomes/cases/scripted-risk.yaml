@@ -8,6 +8,7 @@ scenarios:
   question: What if a node replays two upgrades from an old snapshot?
   profile: mainnet-2026
   nodes: {consensus: 4, collection: 1, execution: 4, verification: 3, access: 1}
+  pipeline: {workload: {rate: 0.5}}
   seeds: 1..3
   protocol:
     governance:

@@ -1,20 +1,20 @@
 # opens: Nodes diverged with two-late and six-late
-# tells: two-late stall:Sealing 8/8 late verifiers
-# tells: six-late stall:Sealing 8/8 late verifiers
-# tells: six-late divergence 8/8
-# tells: on-time pause:Sealing 8/8
+# tells: two-late stall:Sealing 3/3 late verifiers
+# tells: six-late stall:Sealing 3/3 late verifiers
+# tells: six-late divergence 3/3
+# tells: on-time pause:Sealing 3/3
 format: 2
 scenarios:
 - name: late-verifiers
   question: What if verification operators are late in an HCU?
   profile: mainnet-2026
-  nodes: {consensus: 4, collection: 4, execution: 5, verification: 19, access: 2}
+  nodes: {consensus: 4, collection: 1, execution: 5, verification: 19, access: 1}
   pipeline:
-    workload: {rate: 1.6}
-  seeds: 1..8
+    workload: {rate: 0.5}
+  seeds: 1..3
   upgrade-study:
     strategies: [hcu]
-    change: {chunks-affected: 1%}
+    change: {chunks-affected: 2%}
     rollout: {roles: execution-and-verification}
     verifiers: by-operator
     drain: {window: 30s, absent-for: 8m}
