@@ -198,7 +198,8 @@ public sealed class MeasuredCauseTests
 
         Table table = ResultText.Of(tiny.LastResult!).Parts.Table!;
         Assert.That(table.Places(), Is.EqualTo(["10s", "60s"]));
-        Assert.That(table.Rows.Single(row => row.Kind is RowKind.MissedBound).Texts(), Is.All.Match(@"^[\d.]+ s$"));
+        Assert.That(table.Rows.Single(row => row.Kind is RowKind.MissedBound).Texts(),
+            Is.All.Match(@"^[\d.]+ s, (met|missed)$"));
         Assert.That(tiny.LastResult!.Answer, Does.Contain("sealing downtime").And.Not.Match("latency|margin"));
     }
 
