@@ -11,8 +11,11 @@ internal static class HeldRolloutText
         from rollout in occurrences.SelectMany(occurrence => occurrence.Runs).SelectMany(run => run.HeldRollouts)
         group rollout.Restarted by (rollout.Image, rollout.Planned) into same
         let restarted = Notation.Count.Range(same.Min(), same.Max())
-        select RichText.Say($"the rollout of {same.Key.Image} stopped at {restarted}")
-            + $" of {Count(same.Key.Planned, "node")}", "and");
+        // One that restarts every node was not stopped by anything.
+        select same.Min() == same.Key.Planned
+            ? RichText.Say($"the rollout of {same.Key.Image} restarted every node but never ended")
+            : RichText.Say($"the rollout of {same.Key.Image} stopped at {restarted}")
+                + $" of {Count(same.Key.Planned, "node")}", "and");
 
     public static string Reason(Occurrence[] occurrences) => occurrences
         .All(occurrence => occurrence.Evidence.Cause is PlanDetector.StuckNode)

@@ -16,6 +16,7 @@ internal sealed class ThresholdTable(ScenarioResult result, SweepCurve curve, Ta
         Row[] rows =
         [
             new("bears", "Bears", RowKind.Asked, Array.ConvertAll(lines, BearsCell)),
+            .. ListOpenLevels(lines),
             new("fails-at", "Fails at", RowKind.Asked, Array.ConvertAll(lines, FailsCell)),
             .. byLevel.Rows.Where(IsOfBound).Select(row => FoldBound(row, lines)),
             .. harms.Select(row => FoldHarm(row, lines)),
@@ -66,10 +67,18 @@ internal sealed class ThresholdTable(ScenarioResult result, SweepCurve curve, Ta
         return new(threshold.IsBracketed ? level.Text : mark + level.Text);
     }
 
+    /// <summary>A row if any level between the borne and the failing one cannot be judged.</summary>
+    private static Row[] ListOpenLevels(Line[] lines)
+    {
+        Cell[] cells = Array.ConvertAll(lines, line =>
+            line is { IsSwept: true, Threshold.OpenAt: { } level } ? new Cell(level.Simulated.Text) : Cell.Empty);
+        return cells.All(cell => cell == Cell.Empty) ? [] : [new("open-at", "Unknown at", RowKind.Asked, cells)];
+    }
+
     private Cell FailsCell(Line line)
     {
         if (line.Threshold is not { IsSwept: true } threshold) return Cell.Empty;
-        if (threshold.FailsAt is not { } level) return threshold.OpenAt is null ? Cell.Empty : Cell.Unknown;
+        if (threshold.FailsAt is not { } level) return Cell.Empty;
         return new(ThresholdText.NameFailure(level, namesLimit: byLevel.Rows.Count(IsOfLimit) > 1));
     }
 
@@ -95,15 +104,18 @@ internal sealed class ThresholdTable(ScenarioResult result, SweepCurve curve, Ta
 
         Cell CellOf(Line line)
         {
-            Cell[] harmed = [.. line.Label(row).Where(cell => cell.Severity > 0)];
-            if (harmed is [var first, ..])
-            {
-                Cell worst = harmed.MaxBy(cell => cell.Severity)!;
-                return first with { Remark = worst == first ? "" : worst.Text };
-            }
+            Cell[] cells = [.. line.Points.Select(point => row.Cells[point.Index])], labelled = [.. line.Label(row)];
+            int first = Array.FindIndex(cells, cell => cell.Severity > 0);
+            if (first < 0) return cells.Contains(Cell.Unknown) ? Cell.Unknown : new(cells[^1].Text);
 
-            Cell[] cells = [.. line.Points.Select(point => row.Cells[point.Index])];
-            return cells.Contains(Cell.Unknown) ? Cell.Unknown : new(cells[^1].Text);
+            // The level leads, as the values of different levels must not be compared.
+            Cell worst = labelled.MaxBy(cell => cell.Severity)!;
+            string onset = line.IsSwept ? $"from {line.Points[first].Level!.ForDisplay.Text}: " : "";
+            return labelled[first] with
+            {
+                Text = onset + cells[first].Text,
+                Remark = worst == labelled[first] ? "" : worst.Text,
+            };
         }
     }
 

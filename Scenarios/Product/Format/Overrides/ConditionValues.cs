@@ -9,6 +9,10 @@ internal static class ConditionValues
 {
     public const string Prefix = "conditions.";
 
+    /// <summary>The size of a partition is that of its first side.</summary>
+    private static EntryKey[] FirstSideKeys => field ??=
+        [EntryPaths.FindByName("faults.partition.1.1.share")!, EntryPaths.FindByName("faults.partition.1.1.count")!];
+
     public static bool IsPath(string key) =>
         key.StartsWith(Prefix, StringComparison.Ordinal) && InputList.FindByName(key) is not null;
 
@@ -18,6 +22,8 @@ internal static class ConditionValues
         .. EntryPaths.FaultAndLiarKeys
             .Where(key => $".{key.Path}".EndsWith($".{path[Prefix.Length..]}", StringComparison.Ordinal))
             .Where(key => key.Shape.Forms.Any(form => form.Fields.Count == 0)).OrderBy(key => key.Steps.Length),
+        .. FirstSideKeys.Where(key =>
+            $".partition.{key.Leaf.Key}".EndsWith($".{path[Prefix.Length..]}", StringComparison.Ordinal)),
     ];
 
     /// <summary>A layer's values for the conditions.</summary>

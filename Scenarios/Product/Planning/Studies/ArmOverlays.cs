@@ -41,7 +41,10 @@ internal sealed class ArmOverlays(
         YamlMapping derived = shared.With(own);
         OverlayPart[] all = [.. layers.SelectMany(StudyOverlay.PartsOf)];
         List<OverlayPart> edits = [];
+        OverlaidWaves waves = new(arm.Variant, schedule, clock);
         YamlMapping upgrade = own;
+        if (all.Any(OverlaidWaves.CanOverlapWaves) && own.Find(Rollouts) is { } rollouts)
+            upgrade = own.With(Rollouts, waves.WithLimits(rollouts));
         foreach (OverlayPart part in all)
         {
             RejectConflicts(part, derived, hasJoiners: arm.Variant.Network.Joiners.Count > 0);
@@ -62,7 +65,7 @@ internal sealed class ArmOverlays(
         foreach (IGrouping<string, OverlayPart> list in edits.GroupBy(edit => edit.Section))
         {
             upgrade = upgrade.With(list.Key, list.Key is Rollouts
-                ? new OverlaidWaves(arm.Variant, schedule, clock).Edit(upgrade.Find(Rollouts)!, [.. list])
+                ? waves.Edit(upgrade.Find(Rollouts)!, [.. list])
                 : EditList(upgrade, [.. list]));
         }
 

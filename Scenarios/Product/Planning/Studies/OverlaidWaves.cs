@@ -18,11 +18,18 @@ internal sealed class OverlaidWaves(StudyVariant variant, StudySchedule schedule
         EntryAddress address = path.Steps[1].Entry!;
         return from entry in items.Cast<YamlMapping>().Index()
                let rollout = entry.Item
-               where rollout.Find("window") is not null
-                   && (rollout.Find("not-before-height") ?? rollout.Find("procedure")) is null
+               where IsInWaves(rollout)
                where address.MatchingIndexes(items).Contains(entry.Index) || IsOfRole(rollout, address.Text)
                select entry.Index;
     }
+
+    /// <summary>Whether a key can keep a node offline until a later wave.</summary>
+    public static bool CanOverlapWaves(OverlayPart part) =>
+        part.Section is "images" or "operators" || part.Name.Split('.').Contains(Habits);
+
+    /// <summary>Writes the study's <c>max-offline</c> also where its own waves could not reach it.</summary>
+    public YamlNode WithLimits(YamlNode rollouts) =>
+        Yaml.List(rollouts.ItemsOrSelf.Cast<YamlMapping>().Select(WithLimit));
 
     /// <summary>An arm's rollouts with some changes, in their order.</summary>
     public YamlNode Edit(YamlNode rollouts, IReadOnlyList<OverlayPart> edits)
@@ -53,6 +60,20 @@ internal sealed class OverlaidWaves(StudyVariant variant, StudySchedule schedule
             .. RolesFormat.All.Where(role => (rollouts?.ItemsOrSelf ?? []).Cast<YamlMapping>().Any(rollout =>
                 isChosen(rollout) && IsOfRole(rollout, NodesFormat.NameOf(role)))),
         ];
+    }
+
+    private static bool IsInWaves(YamlMapping rollout) => rollout.Find("window") is not null
+        && (rollout.Find("not-before-height") ?? rollout.Find("procedure")) is null;
+
+    private YamlMapping WithLimit(YamlMapping rollout)
+    {
+        if (!IsInWaves(rollout) || rollout.Find("max-offline") is not null) return rollout;
+        // Execution nodes that go one by one wait for each other anyway.
+        long? limit = RolesFormat.All.Where(role => IsOfRole(rollout, NodesFormat.NameOf(role)))
+            .Where(role => role is not Role.Execution || variant.Waves.OneByOne is null)
+            .Min(role => variant.Waves.WavesOf(role).LimitOnAllNodes);
+        return limit is not { } share ? rollout : rollout.With(Yaml.Mapping(
+            ("max-offline", Scalars.Percent.TextOf(share)), ("wait-for", RolloutFormat.Started)));
     }
 
     private static bool IsOfRole(YamlMapping rollout, string name) =>

@@ -50,8 +50,9 @@ internal sealed class RoleWaves
         totalWeight = network.Nodes.Where(node => node.Role == role).Sum(node => (long)node.Weight);
         long maxNodesOffline = maxOfflineWeight / heaviestNodeWeight;
         // Late nodes, and those that are slow to catch up, can overlap whatever their waves.
-        int mostOverlapping = rollout.Late is not null || WaitsForCatchUp ? Count : largestWave;
-        MaxOfflinePerMillion = maxNodesOffline < mostOverlapping ? MaxOfflineFor(1) : null;
+        LimitOnAllNodes = maxNodesOffline < Count ? MaxOfflineFor(1) : null;
+        bool canReachLimit = rollout.Late is not null || WaitsForCatchUp || maxNodesOffline < largestWave;
+        MaxOfflinePerMillion = canReachLimit ? LimitOnAllNodes : null;
         IsLimitRaised = allowedWeight < heaviestNodeWeight;
         (Batches, AllBatches) = ((int)((largestWave + maxNodesOffline - 1) / maxNodesOffline),
             (int)((Count + maxNodesOffline - 1) / maxNodesOffline));
@@ -90,6 +91,9 @@ internal sealed class RoleWaves
 
     /// <summary>The value of <c>max-offline</c>; null if no wave can reach it.</summary>
     public long? MaxOfflinePerMillion { get; }
+
+    /// <summary>The same if the nodes of all waves can be offline together; null if they may.</summary>
+    public long? LimitOnAllNodes { get; }
 
     /// <summary>Whether the study's offline limit was less than one node, and so was raised to one.</summary>
     public bool IsLimitRaised { get; }

@@ -25,9 +25,9 @@ public sealed class ThresholdTableTests
         Assert.That(table.Places(), Is.EqualTo(["silent", "late", "slow"]));
         Assert.That(table.RowOf("bears").Texts(), Is.EqualTo(["20%", "≥40%", "not swept"]));
         Assert.That(table.RowOf("fails-at").Texts(), Is.EqualTo(["40% (halt)", "-", "-"]));
-        Assert.That(table.RowOf("halt").Texts(), Is.EqualTo(["5 of 5 at 40%", "0 of 5", "0 of 5"]));
+        Assert.That(table.RowOf("halt").Texts(), Is.EqualTo(["from 40%: 5 of 5", "0 of 5", "0 of 5"]));
         Cell stall = table.RowOf("gap:finalization").Cells[0];
-        Assert.That(stall.Text, Does.EndWith(" at 20%"));
+        Assert.That(stall.Text, Does.StartWith("from 20%: "));
         Assert.That(stall.Remark, Is.EqualTo("≥60 s at 40%"));
         Assert.That(result.Whole().Columns, Has.Count.EqualTo(12), "the details have every level");
         Assert.That(result.Picture(), Is.TypeOf<Curves>());
@@ -43,7 +43,8 @@ public sealed class ThresholdTableTests
 
         Assert.That(table.Places(), Is.EqualTo(["short silent", "long silent", "short late", "long late"]));
         Assert.That(table.RowOf("bears").Texts(), Is.EqualTo(["20%", "≥0%", "≥40%", "≥20%"]));
-        Assert.That(table.RowOf("fails-at").Texts(), Is.EqualTo(["40% (halt)", "40% (halt)", "-", "unknown"]));
+        Assert.That(table.RowOf("fails-at").Texts(), Is.EqualTo(["40% (halt)", "40% (halt)", "-", "-"]));
+        Assert.That(table.RowOf("open-at").Texts(), Is.EqualTo(["-", "20%", "-", "40%"]));
         Assert.That(ResultText.Of(result).Answer,
             Does.Contain("20% with short").And.Not.Contain("qualifies").And.Not.Contain("every set halts"));
     }
@@ -77,6 +78,16 @@ public sealed class ThresholdTableTests
 
         Assert.That(table.RowOf("bears").Texts(), Is.EqualTo(["not swept", "none"]));
         Assert.That(table.RowOf("fails-at").Texts(), Is.EqualTo(["-", "1ms (incorrect seal)"]));
+    }
+
+    [Test]
+    public void Levels_of_both_signs_have_no_threshold()
+    {
+        Table table = Run("conditions: [ { name: skewed, faults: [ { clock-skew: 1s, of: { role: consensus, count: 1 },"
+            + " during: 0s.. } ] } ]", "duration: 60s, sweep: { conditions.clock-skew: [-2s, 2s] }", LooseLimit)
+            .Result.Screen();
+
+        Assert.That(table.Rows.Select(row => row.Code), Does.Not.Contain("bears"));
     }
 
     private static (int Code, ScenarioResult Result) Run(params string[] keys)

@@ -38,6 +38,16 @@ public sealed class ConditionSweepTests
             .Where(same => same.Distinct().Count() > 1).Select(same => same.Key), Is.EqualTo(new[] { "late" }));
     }
 
+    [Test]
+    public void A_share_is_that_of_a_partition_s_first_side()
+    {
+        const string Cut = "conditions: [ { name: cut, faults: "
+            + "[ { partition: [ { role: consensus, share: 10% }, rest ], during: 5s..9s } ] } ]";
+        Assert.That(Runs(Ten, Cut, "sweep: { conditions.share: [0%, 30%] }").Where(run => run.Set.Name == "share=30%")
+            .Select(run => run.InputHash),
+            Is.EqualTo(Runs(Ten, Cut.Replace("10%", "30%")).Select(run => run.InputHash)));
+    }
+
     [TestCase("sweep: { conditions.count: [1, 2] }", "no condition has 'count'")]
     [TestCase("sweep: { conditions.share: [10%, many] }", "many")]
     [TestCase("sweep: { conditions.uplink: [1Mbps] }", "by its own name")]

@@ -14,7 +14,6 @@ public sealed class StudyOverlayTests
     /// <summary>Each case replaces one text of the expansion of a study without the key.</summary>
     [TestCase("upgrade.strategy.flips: at-height", Strategy, "strategy: { name: beacon-flag, flips: at-height }")]
     [TestCase($"upgrade: {{ {Mistakes} }}", Strategy, $"{Strategy}\n          {Mistakes}")]
-    [TestCase("upgrade.images.old.fails-to-start: true", "name: old,", "name: old, fails-to-start: true,")]
     [TestCase("upgrade.rollouts.lead: 5s", "- image: new\n", "- image: new\n              lead: 5s\n")]
     public void A_study_has_the_runs_of_its_expansion_edited_by_hand(string overlay, string before, string after)
     {
@@ -39,6 +38,28 @@ public sealed class StudyOverlayTests
         Assert.That(Simulation.Run(overlaid, []).Digest,
             Is.EqualTo(Simulation.Run(Plan.Of(ScenarioFile.Of("e.yaml", edited))[0].Spec, []).Digest)
                 .And.Not.EqualTo(Simulation.Run(Runs(Study)[0].Spec, []).Digest));
+    }
+
+    [Test, Long]
+    public void A_limit_that_no_node_reaches_changes_no_digest()
+    {
+        const string Study = $"{Flag}, rollout: {{ over: 90s, waves: 4, roles: [execution] }}";
+        string edited = Expand(Text(Study, "sets: [ { name: a }, { name: b } ]"))
+            .Replace("name: old,", "name: old, fails-to-start: true,");
+        Assert.That(edited, Does.Not.Contain("max-offline"));
+        Assert.That(Simulation.Run(Runs(Study, "upgrade.images.old.fails-to-start: true")[0].Spec, []).Digest,
+            Is.EqualTo(Simulation.Run(Plan.Of(ScenarioFile.Of("e.yaml", edited))[0].Spec, []).Digest));
+    }
+
+    [Test]
+    public void A_node_that_fails_to_start_counts_against_the_default_limit()
+    {
+        const string Study = "strategies: [rolling], rollout: { over: 90s, waves: 4, roles: [execution] }";
+        Assert.That(LimitsOf(Runs(Study)), Is.All.Null);
+        Assert.That(LimitsOf(Runs(Study, "upgrade.images.new.fails-to-start: true")), Is.Not.Empty.And.None.Null);
+
+        static IEnumerable<long?> LimitsOf(IReadOnlyList<PlannedRun> runs) =>
+            runs[0].Spec.Upgrade!.Rollouts.Select(rollout => rollout.MaxOfflinePerMillion);
     }
 
     [TestCase(Both, "sweep: { upgrade.strategy.flips: [when-known, at-height] }")]
