@@ -62,7 +62,7 @@ internal sealed class PeriodTrace(RunSpec spec) : IProbe
 
         if (blocks is []) yield break;
         double[] lags = [.. blocks.Select(block =>
-            (double)(block.Block.Height.Value - ((Payload.Main)block.Block.Payload).LastSeal.Height.Value))];
+            (double)(block.Block.Height.Value - ((Payload.Main)block.Block.Payload!).LastSeal.Height.Value))];
         yield return ("sealing-lag", lags.Average(), Exact);
         yield return ("sealing-lag-max", lags.Max(), Exact);
         if (chain[^1].At < period.Until + 20) yield break;

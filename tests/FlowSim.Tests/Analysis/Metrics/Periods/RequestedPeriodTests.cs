@@ -79,8 +79,8 @@ public sealed class RequestedPeriodTests
     public void A_run_has_no_value_in_a_period_that_it_did_not_measure()
     {
         Measurement run = Run(Expect("block-rate"));
-        Assert.That((string[])["block-rate:1m..", "block-rate:worst", $"{P99}:1m..", "symptoms:1m.."],
-            Has.All.Matches<string>(metric => run[metric] is null && CensoredValues.Find(run, metric) is null));
+        foreach (string metric in (string[])["block-rate:1m..", "block-rate:worst", $"{P99}:1m..", "symptoms:1m.."])
+            Assert.That(run[metric] is null && CensoredValues.Find(run, metric) is null, metric);
         Assert.That(run["block-rate:after"], Is.EqualTo(run["block-rate"]));
     }
 

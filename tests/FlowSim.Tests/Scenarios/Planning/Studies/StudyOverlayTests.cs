@@ -43,7 +43,7 @@ public sealed class StudyOverlayTests
     [Test, Long]
     public void A_limit_that_no_node_reaches_changes_no_digest()
     {
-        const string Study = $"{Flag}, rollout: {{ over: 90s, waves: 4, roles: [execution] }}";
+        const string Study = "strategies: [rolling], rollout: { over: 90s, waves: 4, roles: [execution] }";
         string edited = Expand(Text(Study, "sets: [ { name: a }, { name: b } ]"))
             .Replace("name: old,", "name: old, fails-to-start: true,");
         Assert.That(edited, Does.Not.Contain("max-offline"));
