@@ -69,7 +69,7 @@ public sealed class TableTests
                 sweep: { chunks-affected: [0.1%, 3%] }
             """);
         PageAnswer answer = Shown(tiny);
-        Assert.That(answer.AffectedBy("divergence"), Is.EqualTo(["rolling base case, 3%: 2", "rolling big, 3%: 2"]));
+        Assert.That(answer.AffectedBy("divergence"), Is.EqualTo(["3% base case: 2", "3% big: 2"]));
         Assert.That(tiny.LastResult!.Screen().Rows[0].Texts(), Has.Member(ContrastText.NotTested));
     }
 

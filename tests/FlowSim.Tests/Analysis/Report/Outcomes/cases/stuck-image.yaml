@@ -1,4 +1,4 @@
-# opens: The rollout of old stopped
+# opens: The rollout of old restarted every node but never ended
 # tells: base stuck-nodes 1/1 a switch to image old
 # never: image new
 format: 2
