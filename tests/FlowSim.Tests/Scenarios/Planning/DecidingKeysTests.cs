@@ -146,7 +146,9 @@ public sealed class DecidingKeysTests
     {
         try
         {
-            return [.. Plan.Of(ScenarioFile.Of("s.yaml", EditedWorlds.Text(world))).Select(run => run.Id)];
+            IReadOnlyList<PlannedRun> runs = Plan.Of(ScenarioFile.Of("s.yaml", EditedWorlds.Text(world)));
+            // A metric's own period is an input under any key; RequestedPeriodTests tries that.
+            return runs is [{ Spec.RequestedPeriods.Count: > 0 }, ..] ? null : [.. runs.Select(run => run.Id)];
         }
         catch (ScenarioException)
         {

@@ -75,7 +75,7 @@ public sealed partial class LimitRangeTests
             .And.EndWith("at 0%, but not at 1 of 10 nodes (10%)."));
         Assert.That(parts.Table!.Rows[0].Verdicts(), Is.All.Empty);
         Assert.That(parts.Table.Rows[0].Cells.Select(cell => cell.Change), Has.Some.Not.Null);
-        Assert.That(Drawn(tiny), Is.EqualTo(("limit lost-views", 50)));
+        Assert.That(Drawn(tiny), Is.EqualTo(("views without a finalized block", 50)));
     }
 
     [Test, Long]
@@ -90,7 +90,7 @@ public sealed partial class LimitRangeTests
         Assert.That(parts.Answer[0], Does.EndWith("is met for target-view-time at 800ms, but not at 30ms."));
         Assert.That(parts.Table!.RowOf("limits:0").Texts().Select(text => text.Split(", ")[^1]),
             Is.EqualTo(["met", "missed"]));
-        Assert.That(Drawn(tiny), Is.EqualTo(("limit off-schedule", 0)));
+        Assert.That(Drawn(tiny), Is.EqualTo(("share of runs off schedule", 0)));
     }
 
     /// <summary>The main picture's metric, and the top of its allowed range.</summary>

@@ -60,7 +60,7 @@ public sealed class LivenessStudyTests
             "sweep: { phase: [staking, dkg] }"));
         Assert.That(answer.Answer, Does.StartWith("Epoch fallback mode began with phase=dkg")
             .And.Match("phase=staking.*the next epoch started"));
-        Assert.That(answer.Parts.Table!.Columns.Select(column => column.Group), Is.EqualTo(["staking", "dkg"]));
+        Assert.That(answer.Parts.Table!.Columns.Select(column => column.Heading), Is.EqualTo(["staking", "dkg"]));
     }
 
     [TestCase("across: epoch-switchover", true), TestCase("phase: staking, late: { by: 1m }", true), Long]
