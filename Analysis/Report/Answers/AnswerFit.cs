@@ -92,6 +92,13 @@ internal sealed class AnswerFit
 
         // The verdict's heading says nothing without its first item.
         if (verdict is [_, var item, ..] && AnswerLines.IsItem(item.Text.Text)) kept.Add(item);
+
+        // Thresholds are found by causing harm, so each condition's comes before the harms' lines.
+        if (result.Curve is { SeeksThresholds: true })
+        {
+            foreach (Line line in verdict.Where(line => AnswerLines.IsItem(line.Text.Text))) TryKeep(line);
+        }
+
         foreach (IGrouping<Tier, Line> tier in lines.Except(kept).ToArray().OrderBy(line => (line.Tier, line.Place))
             .GroupBy(line => line.Tier))
         {

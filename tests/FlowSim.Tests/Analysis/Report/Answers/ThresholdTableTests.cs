@@ -31,6 +31,7 @@ public sealed class ThresholdTableTests
         Assert.That(stall.Remark, Is.EqualTo("≥60 s at 40%"));
         Assert.That(result.Whole().Columns, Has.Count.EqualTo(12), "the details have every level");
         Assert.That(result.Picture(), Is.TypeOf<Curves>());
+        Assert.That(ResultText.Of(result).Answer, Does.Contain("silent: ").And.Contain("late: ").And.Contain("slow: "));
     }
 
     [Test]
