@@ -62,6 +62,6 @@ internal static class CodeHash
         }
     }
 
-    private static bool IsFlowSim(string assembly) => assembly
-        is Build.Executable or "FlowSim.Simulator" or "FlowSim.Analysis" or "FlowSim.Product" or "FlowSim.Evidence";
+    private static bool IsFlowSim(string assembly) => assembly is Build.Executable
+        or "FlowSim.Simulator" or "FlowSim.Analysis" or "FlowSim.Product" or "FlowSim.Tools" or "FlowSim.Evidence";
 }

@@ -85,7 +85,7 @@ export function ofRunbook(strategy, window) {
   return {
     text: `flowsim ${args.map(word => word.includes(' ') ? `"${word}"` : word).join(' ')}`,
     // A whole runbook takes minutes, so the code that plans and words it counts as an input.
-    inputs: async () => [read(nodes), ...Object.values(readFolder('Scenarios/Product/Tools/Runbooks'))],
+    inputs: async () => [read(nodes), ...Object.values(readFolder('Scenarios/Tools/Runbooks'))],
     async run(program, out) {
       write(path.join(out, 'nodes.csv'), read(nodes));
       await program.call([...args, '--workers', '1', '--out', '.'], out);

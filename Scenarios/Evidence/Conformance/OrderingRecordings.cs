@@ -1,5 +1,8 @@
+using System.Threading;
 using FlowSim.Analysis.Result;
-using FlowSim.Scenarios.Embedding;
+using FlowSim.Scenarios.Evaluation;
+using FlowSim.Scenarios.Planning;
+using FlowSim.Scenarios.Running;
 
 namespace FlowSim.Scenarios.Evidence.Conformance;
 
@@ -26,8 +29,9 @@ internal sealed class OrderingRecordings : IRunRecordings
         }
 
         List<RecordedRow> rows = RecordedRow.Read(Path.Combine(folder, RowsName));
-        LimitationsResult result =
-            Simulate.Yaml(File.ReadAllText(Path.Combine(folder, ScenarioName)), ScenarioName).Scenarios[0].Limitations
+        var file = ScenarioFile.Of(ScenarioName, File.ReadAllText(Path.Combine(folder, ScenarioName)));
+        var runs = ScenarioRuns.Simulate(file, file.Scenarios[0], new MemoryRuns(), CancellationToken.None);
+        LimitationsResult result = Evaluator.Evaluate(runs).Result.Limitations
             ?? throw new RecordingException($"{ScenarioName} has no study with 'orderings'");
         foreach (RecordedRow row in rows)
         {

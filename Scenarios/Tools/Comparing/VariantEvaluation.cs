@@ -2,10 +2,10 @@ using FlowSim.Analysis.Comparison;
 using FlowSim.Analysis.Metrics;
 using FlowSim.Analysis.Report;
 using FlowSim.Analysis.Result;
-using FlowSim.Scenarios.Comparing;
+using FlowSim.Scenarios.Evaluation;
 using FlowSim.Scenarios.Planning;
 
-namespace FlowSim.Scenarios.Evaluation;
+namespace FlowSim.Scenarios.Comparing;
 
 /// <summary>Computes the results of <c>sensitivity</c> and <c>robustness</c> from the runs of model variants, without
 /// I/O.</summary>

@@ -5,9 +5,10 @@ using FlowSim.Analysis.Report;
 using FlowSim.Scenarios.Evaluation;
 using FlowSim.Scenarios.Planning;
 using FlowSim.Scenarios.Records;
+using FlowSim.Scenarios.Running;
 using static System.FormattableString;
 
-namespace FlowSim.Scenarios.Running;
+namespace FlowSim.Scenarios.Replaying;
 
 /// <summary>The run that the <c>explain</c> command describes: the one with the worst symptoms among those
 /// selected.</summary>

@@ -117,8 +117,10 @@ internal static class NodeScripts
     public static string TextOf(string name)
     {
         string sourceLine = $". \"$(dirname \"$0\")/{CheckScript}\"";
-        string checkWithoutShebang = InputFile.BuiltIn("Runbooks", CheckScript).Text.Split('\n', 2)[1];
-        return InputFile.BuiltIn("Runbooks", name).Text.Replace(sourceLine, checkWithoutShebang);
+        string checkWithoutShebang = Read(CheckScript).Split('\n', 2)[1];
+        return Read(name).Replace(sourceLine, checkWithoutShebang);
+
+        static string Read(string file) => InputFile.BuiltIn("Runbooks", file, typeof(NodeScripts)).Text;
     }
 
     public static string WatchCommand(string arguments) => $"sh {WatchScript} {MetricsUrl} {arguments}";

@@ -116,5 +116,5 @@ internal sealed class LiveRoutes(LiveSession session, string fileName)
     private static long ParseRevision(string? text) =>
         long.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out long number) ? number : -1;
 
-    private static string Resource(string name) => InputFile.BuiltIn("Watching", name).Text;
+    private static string Resource(string name) => InputFile.BuiltIn("Watching", name, typeof(LiveRoutes)).Text;
 }

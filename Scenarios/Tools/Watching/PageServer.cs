@@ -210,7 +210,8 @@ internal sealed class PageServer : IDisposable
         {
             return path switch
             {
-                "" or "report" => new(PageResponse.Html, InputFile.BuiltIn("Watching", "watch.html").Text),
+                "" or "report" =>
+                    new(PageResponse.Html, InputFile.BuiltIn("Watching", "watch.html", typeof(PageServer)).Text),
                 "page" => new(PageResponse.Html, reportPath is null ? "<!DOCTYPE html>" : File.ReadAllText(reportPath)),
                 "state" => new(PageResponse.Json,
                     new JsonObject { ["version"] = reportVersion, ["line"] = status, ["isWrong"] = isWrong }

@@ -20,10 +20,13 @@ public sealed class LayerTests
         ["Outcomes"], ["Topics"], ["Rows"], ["Answers"], ["Files", "Writers"], ["Html"], ["Plots"],
 
         ["Sources"], ["Product"], ["Reading"], ["Format"], ["Planning"], ["Records", "Workers"],
-        ["Running Evaluation Output Comparing", "Replaying"],
+        ["Running Evaluation Output"],
+
+        ["Comparing", "Replaying"],
         ["Calibration", "Regression", "Runbooks", "Sharding", "Shrinking", "Tuning", "Watching"],
-        ["Embedding", "EpochRecovery", "Exporting", "Storage"],
-        ["Benchmarks", "Conformance", "Reference", "Validation"], ["Commands"], ["Scenarios"],
+        ["EpochRecovery", "Exporting", "Storage"],
+
+        ["Benchmarks", "Conformance", "Embedding", "Reference", "Validation"], ["Commands"], ["Scenarios"],
     ];
 
     /// <summary>The folders whose subfolders have layers of their own.</summary>

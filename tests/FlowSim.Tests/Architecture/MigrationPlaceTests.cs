@@ -5,7 +5,7 @@ namespace FlowSim.Tests.Architecture;
 /// <summary>Only the migration knows FlowSim's releases.</summary>
 public sealed class MigrationPlaceTests
 {
-    private const string Migration = "Scenarios/Product/Migration/";
+    private const string Migration = "Scenarios/(Product|Tools)/Migration/";
 
     /// <summary>The simulated software has versions too, but only 0.0.0 and those from 0.40.0 on.</summary>
     private static readonly Regex Mention = new(

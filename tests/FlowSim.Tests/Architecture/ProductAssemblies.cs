@@ -9,6 +9,6 @@ internal static class ProductAssemblies
     public static readonly Assembly[] All =
     [
         typeof(Block).Assembly, typeof(RunObserver).Assembly, typeof(ScenarioFile).Assembly,
-        typeof(ValidateCommand).Assembly, typeof(CommandLine).Assembly,
+        typeof(CheckCommand).Assembly, typeof(ValidateCommand).Assembly, typeof(CommandLine).Assembly,
     ];
 }
