@@ -1,5 +1,4 @@
 using System.Text;
-using FlowSim.Analysis.Report;
 using FlowSim.Scenarios.Reading;
 
 namespace FlowSim.Scenarios.Commands;

@@ -1,6 +1,5 @@
 using System.CommandLine;
 using System.Text;
-using FlowSim.Analysis.Report;
 using FlowSim.Scenarios.Format;
 using FlowSim.Scenarios.Records;
 

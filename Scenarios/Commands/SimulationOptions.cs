@@ -1,7 +1,7 @@
 using System.CommandLine;
 using System.Text;
-using FlowSim.Analysis.Report;
 using FlowSim.Scenarios.Format;
+using FlowSim.Scenarios.Output;
 using FlowSim.Scenarios.Planning;
 using FlowSim.Scenarios.Reading;
 using FlowSim.Scenarios.Running;

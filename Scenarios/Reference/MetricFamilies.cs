@@ -1,7 +1,6 @@
 using FlowSim.Analysis.Divergence;
 using FlowSim.Analysis.Measures;
 using FlowSim.Analysis.Metrics;
-using FlowSim.Analysis.Report;
 
 namespace FlowSim.Scenarios.Reference;
 

@@ -1,5 +1,3 @@
-using FlowSim.Analysis.Report;
-
 namespace FlowSim.Scenarios.Reference;
 
 /// <summary>Builds a Markdown page from blocks. They are rendered at the end, so that a deferred block can depend on

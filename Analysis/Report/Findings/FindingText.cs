@@ -1,7 +1,7 @@
 using FlowSim.Analysis.Result;
 using static System.FormattableString;
-using static FlowSim.Analysis.Report.RichText;
-using static FlowSim.Analysis.Report.Strings;
+using static FlowSim.Analysis.Text.RichText;
+using static FlowSim.Analysis.Text.Strings;
 
 namespace FlowSim.Analysis.Report;
 

@@ -1,6 +1,6 @@
 using FlowSim.Analysis.Result;
 using FlowSim.Analysis.Statistics;
-using static FlowSim.Analysis.Report.RichText;
+using static FlowSim.Analysis.Text.RichText;
 
 namespace FlowSim.Analysis.Report;
 

@@ -2,7 +2,7 @@ using FlowSim.Analysis.Measures;
 using FlowSim.Analysis.Metrics;
 using FlowSim.Analysis.Result;
 using FlowSim.Analysis.Statistics;
-using static FlowSim.Analysis.Report.Strings;
+using static FlowSim.Analysis.Text.Strings;
 using static System.FormattableString;
 
 namespace FlowSim.Analysis.Report;

@@ -1,7 +1,7 @@
 using FlowSim.Analysis.Comparison;
 using FlowSim.Analysis.Result;
-using static FlowSim.Analysis.Report.RichText;
-using static FlowSim.Analysis.Report.Strings;
+using static FlowSim.Analysis.Text.RichText;
+using static FlowSim.Analysis.Text.Strings;
 
 namespace FlowSim.Analysis.Report;
 

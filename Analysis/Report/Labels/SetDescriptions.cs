@@ -13,9 +13,6 @@ internal sealed class SetDescriptions(ScenarioResult result)
     /// <summary>A legend has room for this many letters of a description.</summary>
     private const int MaxInLegend = 40;
 
-    /// <summary>More sets than this are the rows of a table.</summary>
-    private const int MaxColumns = 4;
-
     /// <summary>The users' descriptions, under every name of their sets.</summary>
     public IReadOnlyDictionary<string, string> ByName { get; } = (result.Descriptions?.AsEnumerable() ?? [])
         .SelectMany(description => ListNames(result, description.Key), (description, name) => (name, description.Value))
@@ -38,25 +35,7 @@ internal sealed class SetDescriptions(ScenarioResult result)
     }
 
     /// <summary>The table of the values in which the sets differ; none without any.</summary>
-    public IEnumerable<SummaryTable> Differences() => Differences(result.Sets, result.SetValues);
-
-    /// <summary>The same table for any sets. Many sets become its rows, and a few its columns.</summary>
-    /// <param name="valuesBySet">The values by set and key.</param>
-    public static IEnumerable<SummaryTable> Differences(
-        IEnumerable<string> names, IReadOnlyDictionary<string, IReadOnlyDictionary<string, string>>? valuesBySet)
-    {
-        const string Title = "Values in which the sets differ";
-        if (valuesBySet is null) yield break;
-        string[] sets = [.. names.Where(valuesBySet.ContainsKey)], keys = [.. valuesBySet.Values.First().Keys];
-        if (sets.Length == 0) yield break;
-        yield return sets.Length > MaxColumns && sets.Length > keys.Length
-            ? Table(sets, keys, (set, key) => valuesBySet[set][key])
-            : Table(keys, sets, (key, set) => valuesBySet[set][key]);
-
-        static SummaryTable Table(string[] rows, string[] columns, Func<string, string, string> cell) => new(Title,
-            ["", .. columns], [.. rows.Select(row => (string[])[row, .. columns.Select(column => cell(row, column))])],
-            []);
-    }
+    public IEnumerable<SummaryTable> Differences() => SetDifferenceTable.Of(result.Sets, result.SetValues);
 
     /// <summary>The description of the set whose name begins a label; null for none.</summary>
     public string? Find(string label) => ByName.GetValueOrDefault(SetNameIn(label));

@@ -2,8 +2,8 @@ using FlowSim.Analysis.Comparison;
 using FlowSim.Analysis.Measures;
 using FlowSim.Analysis.Metrics;
 using FlowSim.Analysis.Result;
-using static FlowSim.Analysis.Report.MetricFormatter;
-using static FlowSim.Analysis.Report.RichText;
+using static FlowSim.Analysis.Text.MetricFormatter;
+using static FlowSim.Analysis.Text.RichText;
 
 namespace FlowSim.Analysis.Report;
 

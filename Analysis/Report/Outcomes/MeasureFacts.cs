@@ -2,7 +2,7 @@ using FlowSim.Analysis.Comparison;
 using FlowSim.Analysis.Measures;
 using FlowSim.Analysis.Metrics;
 using FlowSim.Analysis.Result;
-using static FlowSim.Analysis.Report.RichText;
+using static FlowSim.Analysis.Text.RichText;
 using static FlowSim.Analysis.Result.OutcomeValue;
 
 namespace FlowSim.Analysis.Report;

@@ -155,7 +155,7 @@ internal sealed class PlotCanvas(Plot plot)
     public double Paragraph(string text, double x, double y, double width, Color? color = null) =>
         Write(Wrap(text, width), x, y, Alignment.UpperLeft, color);
 
-    public Text Write(
+    public ScottPlot.Plottables.Text Write(
         string text, double x, double y, Alignment alignment, float size = TextSize, Color? color = null) =>
         plot.Write(text, x, -y - TextDropPixels * size / TextSize, size, alignment, color);
 

@@ -1,7 +1,7 @@
 using FlowSim.Analysis.Metrics;
 using FlowSim.Analysis.Result;
 using FlowSim.Analysis.Statistics;
-using static FlowSim.Analysis.Report.MetricFormatter;
+using static FlowSim.Analysis.Text.MetricFormatter;
 using static FlowSim.Analysis.Result.OutcomeValue;
 using static System.FormattableString;
 

@@ -1,7 +1,7 @@
 using FlowSim.Analysis.Measures;
 using FlowSim.Analysis.Result;
 using FlowSim.Analysis.Statistics;
-using static FlowSim.Analysis.Report.MetricFormatter;
+using static FlowSim.Analysis.Text.MetricFormatter;
 using static System.FormattableString;
 
 namespace FlowSim.Analysis.Report;

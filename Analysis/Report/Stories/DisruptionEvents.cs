@@ -4,7 +4,7 @@ using FlowSim.Analysis.Statistics;
 using FlowSim.Analysis.Timeline;
 using FlowSim.Specs;
 using static FlowSim.Analysis.Report.StoryWords;
-using static FlowSim.Analysis.Report.Strings;
+using static FlowSim.Analysis.Text.Strings;
 using static System.FormattableString;
 
 namespace FlowSim.Analysis.Report;

@@ -4,7 +4,7 @@ using FlowSim.Analysis.Metrics;
 using FlowSim.Analysis.Result;
 using FlowSim.Analysis.Statistics;
 using static System.FormattableString;
-using static FlowSim.Analysis.Report.ExposureValues;
+using static FlowSim.Analysis.Text.ExposureValues;
 
 namespace FlowSim.Analysis.Report;
 

@@ -2,8 +2,8 @@ using FlowSim.Analysis.Comparison;
 using FlowSim.Analysis.Metrics;
 using FlowSim.Analysis.Result;
 using static System.FormattableString;
-using static FlowSim.Analysis.Report.RichText;
-using static FlowSim.Analysis.Report.Strings;
+using static FlowSim.Analysis.Text.RichText;
+using static FlowSim.Analysis.Text.Strings;
 
 namespace FlowSim.Analysis.Report;
 

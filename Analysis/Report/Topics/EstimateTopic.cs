@@ -1,5 +1,5 @@
 using FlowSim.Analysis.Result;
-using static FlowSim.Analysis.Report.RichText;
+using static FlowSim.Analysis.Text.RichText;
 
 namespace FlowSim.Analysis.Report;
 

@@ -1,7 +1,7 @@
 using FlowSim.Analysis.Comparison;
 using FlowSim.Analysis.Result;
-using static FlowSim.Analysis.Report.ExposureValues;
-using static FlowSim.Analysis.Report.RichText;
+using static FlowSim.Analysis.Text.ExposureValues;
+using static FlowSim.Analysis.Text.RichText;
 
 namespace FlowSim.Analysis.Report;
 

@@ -1,6 +1,6 @@
 using FlowSim.Analysis.Comparison;
 using FlowSim.Analysis.Result;
-using static FlowSim.Analysis.Report.Strings;
+using static FlowSim.Analysis.Text.Strings;
 using Point = (string Set, FlowSim.Analysis.Result.FactorLevel Level);
 
 namespace FlowSim.Analysis.Report;

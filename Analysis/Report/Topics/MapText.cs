@@ -1,6 +1,6 @@
 using FlowSim.Analysis.Result;
 using static System.FormattableString;
-using static FlowSim.Analysis.Report.RichText;
+using static FlowSim.Analysis.Text.RichText;
 
 namespace FlowSim.Analysis.Report;
 

@@ -1,9 +1,9 @@
 using FlowSim.Analysis.Comparison;
 using FlowSim.Analysis.Result;
 using FlowSim.Analysis.Statistics;
-using static FlowSim.Analysis.Report.RichText;
-using static FlowSim.Analysis.Report.SensitivityText;
-using static FlowSim.Analysis.Report.Strings;
+using static FlowSim.Analysis.Text.RichText;
+using static FlowSim.Analysis.Text.SensitivityText;
+using static FlowSim.Analysis.Text.Strings;
 
 namespace FlowSim.Analysis.Report;
 

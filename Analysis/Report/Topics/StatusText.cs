@@ -1,6 +1,6 @@
 using FlowSim.Analysis.Comparison;
 using FlowSim.Analysis.Result;
-using static FlowSim.Analysis.Report.Strings;
+using static FlowSim.Analysis.Text.Strings;
 using static System.FormattableString;
 
 namespace FlowSim.Analysis.Report;

@@ -1,6 +1,6 @@
 using System.Text.RegularExpressions;
 
-namespace FlowSim.Analysis.Report;
+namespace FlowSim.Analysis.Text;
 
 /// <summary>Finds the parts of a line that users copy, and that wrapping must therefore keep whole.</summary>
 internal static partial class CopiedText

@@ -1,6 +1,6 @@
 using System.IO;
 
-namespace FlowSim.Analysis.Report;
+namespace FlowSim.Analysis.Text;
 
 /// <summary>Writes a table as aligned columns. If it is too wide, it is split into blocks that each repeat the
 /// labels.</summary>

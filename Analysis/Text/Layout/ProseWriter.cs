@@ -3,7 +3,7 @@ using System.Text;
 using System.Text.RegularExpressions;
 using System.Threading;
 
-namespace FlowSim.Analysis.Report;
+namespace FlowSim.Analysis.Text;
 
 /// <summary>Wraps the lines that are wider than a terminal. Tables and progress lines pass as they are.</summary>
 internal sealed partial class ProseWriter(TextWriter terminal, int columns) : TextWriter, IToneWriter

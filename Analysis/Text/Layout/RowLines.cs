@@ -1,6 +1,6 @@
 using static System.FormattableString;
 
-namespace FlowSim.Analysis.Report;
+namespace FlowSim.Analysis.Text;
 
 /// <summary>Words a row of a <see cref="Table"/>: a line of values, and those of intervals, changes and
 /// remarks.</summary>

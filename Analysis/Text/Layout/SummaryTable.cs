@@ -7,7 +7,7 @@ using FlowSim.Analysis.Measures;
 using FlowSim.Analysis.Metrics;
 using FlowSim.Analysis.Statistics;
 
-namespace FlowSim.Analysis.Report;
+namespace FlowSim.Analysis.Text;
 
 /// <summary>A table of formatted text, with writers for aligned Markdown and for a list. Its static members build the
 /// table of all metrics of a study (<see cref="Of"/>) and its notes, which other tables use too.</summary>

@@ -1,6 +1,6 @@
 using FlowSim.Analysis.Measures;
 
-namespace FlowSim.Analysis.Report;
+namespace FlowSim.Analysis.Text;
 
 /// <summary>A table of typed cells. The terminal, Markdown, the page, its copies and its charts all show it.</summary>
 /// <param name="Caption">What was run, such as <c>19 nodes, 16 runs each, observed for 4 min</c>.</param>

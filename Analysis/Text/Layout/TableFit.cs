@@ -1,4 +1,4 @@
-namespace FlowSim.Analysis.Report;
+namespace FlowSim.Analysis.Text;
 
 /// <summary>Cuts and arranges a table so that it fits some lines of a terminal.</summary>
 /// <remarks>The missed bounds, the first row that was asked for and the gravest harm always stay. Then it keeps the

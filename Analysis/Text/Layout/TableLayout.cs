@@ -1,6 +1,6 @@
 using FlowSim.Analysis.Measures;
 
-namespace FlowSim.Analysis.Report;
+namespace FlowSim.Analysis.Text;
 
 /// <param name="Span">How many cells it stands above.</param>
 internal sealed record LayoutHeading(string Text, int Span);

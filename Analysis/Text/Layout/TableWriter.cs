@@ -1,7 +1,7 @@
 using System.IO;
 using System.Text.RegularExpressions;
 
-namespace FlowSim.Analysis.Report;
+namespace FlowSim.Analysis.Text;
 
 /// <summary>Aligns a table for a terminal. Headings and labels may wrap, but no cell does.</summary>
 internal sealed partial class TableWriter

@@ -1,6 +1,6 @@
 using System.IO;
 
-namespace FlowSim.Analysis.Report;
+namespace FlowSim.Analysis.Text;
 
 /// <summary>Wraps and colours lines for a terminal.</summary>
 internal static class TerminalLines

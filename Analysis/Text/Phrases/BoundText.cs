@@ -5,7 +5,7 @@ using FlowSim.Analysis.Result;
 using FlowSim.Analysis.Statistics;
 using static System.FormattableString;
 
-namespace FlowSim.Analysis.Report;
+namespace FlowSim.Analysis.Text;
 
 /// <summary>Words the value and verdict of a bound, for the answer and for a check's reports. A bound is an entry under
 /// <c>expect</c> or <c>limits</c>. With <c>than</c>, it bounds the paired difference from a reference set. An unknown

@@ -1,7 +1,7 @@
 using FlowSim.Analysis.Comparison;
 using FlowSim.Analysis.Result;
 
-namespace FlowSim.Analysis.Report;
+namespace FlowSim.Analysis.Text;
 
 /// <summary>Words why nodes diverged.</summary>
 internal static class CauseOfDivergence

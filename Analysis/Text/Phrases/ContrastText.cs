@@ -5,9 +5,9 @@ using FlowSim.Analysis.Result;
 using FlowSim.Analysis.Statistics;
 using MathNet.Numerics.Distributions;
 using static System.FormattableString;
-using static FlowSim.Analysis.Report.RichText;
+using static FlowSim.Analysis.Text.RichText;
 
-namespace FlowSim.Analysis.Report;
+namespace FlowSim.Analysis.Text;
 
 /// <summary>Phrases for the comparison of two sets in one metric.</summary>
 internal static class ContrastText

@@ -1,6 +1,6 @@
 using FlowSim.Analysis.Result;
 
-namespace FlowSim.Analysis.Report;
+namespace FlowSim.Analysis.Text;
 
 /// <summary>Names the control of a scenario with one set: the same seeds, run without the faults and other
 /// mishaps.</summary>

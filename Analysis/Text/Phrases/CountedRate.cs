@@ -1,10 +1,10 @@
 using FlowSim.Analysis.Comparison;
 using FlowSim.Analysis.Metrics;
 using FlowSim.Analysis.Result;
-using static FlowSim.Analysis.Report.Strings;
+using static FlowSim.Analysis.Text.Strings;
 using static System.FormattableString;
 
-namespace FlowSim.Analysis.Report;
+namespace FlowSim.Analysis.Text;
 
 /// <summary>A share of runs or of starts, which answers give as a count, such as <c>15 of 16 rejoins</c>.</summary>
 /// <param name="Event">What is counted, as a clause.</param>

@@ -1,9 +1,9 @@
 using FlowSim.Analysis.Measures;
 using FlowSim.Analysis.Result;
 using FlowSim.Analysis.Statistics;
-using static FlowSim.Analysis.Report.Strings;
+using static FlowSim.Analysis.Text.Strings;
 
-namespace FlowSim.Analysis.Report;
+namespace FlowSim.Analysis.Text;
 
 /// <summary>The wording of crash loops.</summary>
 internal static class CrashText

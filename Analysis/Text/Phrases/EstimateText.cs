@@ -1,8 +1,8 @@
 using FlowSim.Analysis.Measures;
 using FlowSim.Analysis.Result;
-using static FlowSim.Analysis.Report.RichText;
+using static FlowSim.Analysis.Text.RichText;
 
-namespace FlowSim.Analysis.Report;
+namespace FlowSim.Analysis.Text;
 
 /// <summary>Sentences for divergence estimates computed from operator schedules.</summary>
 internal static class EstimateText

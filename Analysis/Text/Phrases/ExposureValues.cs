@@ -3,7 +3,7 @@ using FlowSim.Analysis.Metrics;
 using FlowSim.Analysis.Result;
 using FlowSim.Analysis.Statistics;
 
-namespace FlowSim.Analysis.Report;
+namespace FlowSim.Analysis.Text;
 
 /// <summary>Formats the execution nodes that diverge per upgrade, their exposed starts, and the risk of those. A start
 /// is exposed if the node then executes blocks with the wrong software version.</summary>

@@ -1,7 +1,7 @@
 using FlowSim.Analysis.Result;
-using static FlowSim.Analysis.Report.Strings;
+using static FlowSim.Analysis.Text.Strings;
 
-namespace FlowSim.Analysis.Report;
+namespace FlowSim.Analysis.Text;
 
 /// <summary>Sentences on the keys that planning found to take effect in no run.</summary>
 internal static class IneffectiveKeyText

@@ -1,7 +1,7 @@
 using FlowSim.Analysis.Result;
 using static System.FormattableString;
 
-namespace FlowSim.Analysis.Report;
+namespace FlowSim.Analysis.Text;
 
 /// <summary>Reports where the simulated share of joining nodes differs from the configured one.</summary>
 internal static class JoinerText

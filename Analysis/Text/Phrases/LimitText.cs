@@ -4,9 +4,9 @@ using FlowSim.Analysis.Metrics;
 using FlowSim.Analysis.Result;
 using FlowSim.Analysis.Statistics;
 using static System.FormattableString;
-using static FlowSim.Analysis.Report.RichText;
+using static FlowSim.Analysis.Text.RichText;
 
-namespace FlowSim.Analysis.Report;
+namespace FlowSim.Analysis.Text;
 
 /// <summary>Sentences and cells on whether parameter sets meet the limits.</summary>
 /// <remarks><c>result.Limits</c> omits every limit that a set meets in its estimate and in all runs. So a set without

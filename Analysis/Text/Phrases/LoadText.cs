@@ -2,9 +2,9 @@ using FlowSim.Analysis.Measures;
 using FlowSim.Analysis.Metrics;
 using FlowSim.Analysis.Result;
 using FlowSim.Analysis.Statistics;
-using static FlowSim.Analysis.Report.RichText;
+using static FlowSim.Analysis.Text.RichText;
 
-namespace FlowSim.Analysis.Report;
+namespace FlowSim.Analysis.Text;
 
 /// <summary>Says how the network copes with a burst of load: its backlog, its recovery and the transactions
 /// lost.</summary>

@@ -2,7 +2,7 @@ using FlowSim.Analysis.Measures;
 using FlowSim.Analysis.Result;
 using static System.FormattableString;
 
-namespace FlowSim.Analysis.Report;
+namespace FlowSim.Analysis.Text;
 
 /// <summary>Words for refused and lost transactions, and for failed scripts.</summary>
 internal static class LossText

@@ -5,7 +5,7 @@ using FlowSim.Analysis.Metrics;
 using FlowSim.Analysis.Result;
 using FlowSim.Analysis.Statistics;
 
-namespace FlowSim.Analysis.Report;
+namespace FlowSim.Analysis.Text;
 
 /// <summary>Formats values of one metric with a common number of decimals: enough for three significant digits of the
 /// values and two of their difference, but at most the metric's own decimals. It also gives the metric's labels. The

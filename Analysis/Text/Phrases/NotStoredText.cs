@@ -1,6 +1,6 @@
 using FlowSim.Analysis.Measures;
 
-namespace FlowSim.Analysis.Report;
+namespace FlowSim.Analysis.Text;
 
 /// <summary>Reports data that is missing from another build's stored runs.</summary>
 internal static class NotStoredText

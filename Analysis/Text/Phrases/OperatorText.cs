@@ -1,8 +1,8 @@
 using FlowSim.Analysis.Result;
-using static FlowSim.Analysis.Report.Strings;
+using static FlowSim.Analysis.Text.Strings;
 using static System.FormattableString;
 
-namespace FlowSim.Analysis.Report;
+namespace FlowSim.Analysis.Text;
 
 /// <summary>Sentences on operators whose consensus nodes weigh so much that the quorum is lost if one operator is late.
 /// The plan and the report's finding both print them.</summary>

@@ -1,7 +1,7 @@
 using FlowSim.Analysis.Measures;
-using static FlowSim.Analysis.Report.Strings;
+using static FlowSim.Analysis.Text.Strings;
 
-namespace FlowSim.Analysis.Report;
+namespace FlowSim.Analysis.Text;
 
 /// <summary>The wording of overloads.</summary>
 internal static class OverloadText

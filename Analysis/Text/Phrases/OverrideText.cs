@@ -1,7 +1,7 @@
 using FlowSim.Analysis.Result;
-using static FlowSim.Analysis.Report.Strings;
+using static FlowSim.Analysis.Text.Strings;
 
-namespace FlowSim.Analysis.Report;
+namespace FlowSim.Analysis.Text;
 
 /// <summary>Words the warning that a set's own value overrides a condition or assumption, which so is not tested for
 /// that set.</summary>

@@ -2,9 +2,9 @@ using FlowSim.Analysis.Comparison;
 using FlowSim.Analysis.Measures;
 using FlowSim.Analysis.Metrics;
 using FlowSim.Analysis.Result;
-using static FlowSim.Analysis.Report.RichText;
+using static FlowSim.Analysis.Text.RichText;
 
-namespace FlowSim.Analysis.Report;
+namespace FlowSim.Analysis.Text;
 
 /// <summary>Names the observed period, as in <c> over 380 s</c>, for values that depend on its length: a latency under
 /// a temporary fault, a rate that pools harmless rejoins, or the harm of an exposure that never ends.</summary>

@@ -1,9 +1,9 @@
 using FlowSim.Analysis.Measures;
 using FlowSim.Analysis.Result;
-using static FlowSim.Analysis.Report.Strings;
+using static FlowSim.Analysis.Text.Strings;
 using static System.FormattableString;
 
-namespace FlowSim.Analysis.Report;
+namespace FlowSim.Analysis.Text;
 
 /// <summary>Says how rare a cause of divergence is, and how seeds were screened for it. Screening sorts seeds into
 /// strata, such as those with and without a restore, which are then sampled separately.</summary>

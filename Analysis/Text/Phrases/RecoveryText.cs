@@ -2,9 +2,9 @@ using FlowSim.Analysis.Comparison;
 using FlowSim.Analysis.Metrics;
 using FlowSim.Analysis.Result;
 using static System.FormattableString;
-using static FlowSim.Analysis.Report.RichText;
+using static FlowSim.Analysis.Text.RichText;
 
-namespace FlowSim.Analysis.Report;
+namespace FlowSim.Analysis.Text;
 
 /// <summary>Formats the outages and recoveries of an upgrade study, as table rows and sentences.</summary>
 internal static class RecoveryText

@@ -1,7 +1,7 @@
 using FlowSim.Analysis.Result;
 using static System.FormattableString;
 
-namespace FlowSim.Analysis.Report;
+namespace FlowSim.Analysis.Text;
 
 /// <summary>The words that the chart and the plot of a <see cref="RiskCurve"/> share.</summary>
 internal static class RiskText

@@ -1,10 +1,10 @@
 using FlowSim.Analysis.Comparison;
 using FlowSim.Analysis.Result;
 using static System.FormattableString;
-using static FlowSim.Analysis.Report.RichText;
-using static FlowSim.Analysis.Report.Strings;
+using static FlowSim.Analysis.Text.RichText;
+using static FlowSim.Analysis.Text.Strings;
 
-namespace FlowSim.Analysis.Report;
+namespace FlowSim.Analysis.Text;
 
 /// <summary>The sentences of a robustness study. A case is one combination of a condition and a model
 /// variant.</summary>

@@ -1,4 +1,4 @@
-namespace FlowSim.Analysis.Report;
+namespace FlowSim.Analysis.Text;
 
 /// <summary>How a <see cref="Sequel"/> is attached to its clause.</summary>
 internal enum SequelKind : byte

@@ -1,6 +1,6 @@
 using System.Text.RegularExpressions;
 
-namespace FlowSim.Analysis.Report;
+namespace FlowSim.Analysis.Text;
 
 /// <summary>A shell's rules for quoting one argument. The HTML report applies them too, so their patterns must mean the
 /// same in .NET and JavaScript.</summary>

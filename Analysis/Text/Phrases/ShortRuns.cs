@@ -1,6 +1,6 @@
 using FlowSim.Analysis.Result;
 
-namespace FlowSim.Analysis.Report;
+namespace FlowSim.Analysis.Text;
 
 /// <summary>Words the runs that end too early to measure the period after a recovery.</summary>
 internal static class ShortRuns

@@ -2,7 +2,7 @@ using FlowSim.Analysis.Measures;
 using FlowSim.Analysis.Result;
 using static FlowSim.Analysis.Measures.LatencyStage;
 
-namespace FlowSim.Analysis.Report;
+namespace FlowSim.Analysis.Text;
 
 /// <summary>What a transaction's time is spent on in a stage.</summary>
 /// <remarks>The plot and the report's script list their names and colours in this order.</remarks>

@@ -1,6 +1,6 @@
 using FlowSim.Analysis.Measures;
 
-namespace FlowSim.Analysis.Report;
+namespace FlowSim.Analysis.Text;
 
 /// <summary>The wording of why nodes got stuck.</summary>
 internal static class StuckText

@@ -2,7 +2,7 @@ using FlowSim.Analysis.Comparison;
 using FlowSim.Analysis.Result;
 using static System.FormattableString;
 
-namespace FlowSim.Analysis.Report;
+namespace FlowSim.Analysis.Text;
 
 /// <summary>Symptoms in a few words, for cards, charts and plots. Mere consequences are left out, but a crash
 /// loop never is, as it takes a node out of service.</summary>

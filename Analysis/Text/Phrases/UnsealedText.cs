@@ -1,6 +1,6 @@
 using FlowSim.Analysis.Result;
 
-namespace FlowSim.Analysis.Report;
+namespace FlowSim.Analysis.Text;
 
 /// <summary>Chooses the words for unsealed transactions, by whether they were sealed late, not at all, or both.
 /// </summary>

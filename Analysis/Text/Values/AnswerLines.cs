@@ -1,6 +1,6 @@
 using System.Text.RegularExpressions;
 
-namespace FlowSim.Analysis.Report;
+namespace FlowSim.Analysis.Text;
 
 /// <summary>Builds and splits the lines of an Answer, which has one fact per line. An indented line is an item under
 /// the heading above it.</summary>

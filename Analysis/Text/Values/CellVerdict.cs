@@ -1,4 +1,4 @@
-namespace FlowSim.Analysis.Report;
+namespace FlowSim.Analysis.Text;
 
 /// <summary>The only verdicts that reports give on a comparison.</summary>
 internal enum CellVerdict : byte

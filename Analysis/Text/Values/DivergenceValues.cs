@@ -1,7 +1,7 @@
 using FlowSim.Analysis.Comparison;
 using static System.FormattableString;
 
-namespace FlowSim.Analysis.Report;
+namespace FlowSim.Analysis.Text;
 
 /// <summary>Computes how many nodes of an arm (one set under one condition) diverged per upgrade.</summary>
 internal static class DivergenceValues

@@ -1,7 +1,7 @@
 using FlowSim.Analysis.Statistics;
 using static System.FormattableString;
 
-namespace FlowSim.Analysis.Report;
+namespace FlowSim.Analysis.Text;
 
 /// <summary>A unit with its rounding rule: <c>Notation.Rate</c> prints 0.153 as <c>15%</c>. The unit is the same for
 /// every number.</summary>

@@ -1,7 +1,7 @@
 using System.Diagnostics.CodeAnalysis;
 using System.Runtime.CompilerServices;
 
-namespace FlowSim.Analysis.Report;
+namespace FlowSim.Analysis.Text;
 
 /// <summary>Text that keeps the measured values in it as <see cref="FormattedValue"/>s until <see cref="Text"/> prints
 /// them. Two instances are equal if they print alike.</summary>

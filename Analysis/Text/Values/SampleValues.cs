@@ -2,7 +2,7 @@ using FlowSim.Analysis.Result;
 using FlowSim.Analysis.Statistics;
 using static FlowSim.Analysis.Result.OutcomeValue;
 
-namespace FlowSim.Analysis.Report;
+namespace FlowSim.Analysis.Text;
 
 /// <summary>Gives each number of a set's outcomes its notation.</summary>
 internal static class SampleValues

@@ -1,4 +1,4 @@
-namespace FlowSim.Analysis.Report;
+namespace FlowSim.Analysis.Text;
 
 /// <summary>The emphasis of a piece of text, which terminals show as colour.</summary>
 internal enum Tone

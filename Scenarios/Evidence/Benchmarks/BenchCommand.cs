@@ -1,7 +1,6 @@
 using System.Runtime.InteropServices;
 using System.Text.Json.Serialization;
 using System.Threading;
-using FlowSim.Analysis.Report;
 using FlowSim.Scenarios.Records;
 
 namespace FlowSim.Scenarios.Evidence.Benchmarks;

@@ -1,6 +1,5 @@
 using FlowSim.Analysis.Measures;
 using FlowSim.Analysis.Metrics;
-using FlowSim.Analysis.Report;
 using FlowSim.Analysis.Report.Html;
 using FlowSim.Scenarios.Evaluation;
 using FlowSim.Specs;

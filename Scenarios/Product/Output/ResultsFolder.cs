@@ -3,12 +3,11 @@ using FlowSim.Analysis.Report;
 using FlowSim.Analysis.Report.Html;
 using FlowSim.Scenarios.Evaluation;
 using FlowSim.Scenarios.Format;
-using FlowSim.Scenarios.Output;
 using FlowSim.Scenarios.Planning;
 using FlowSim.Scenarios.Reading;
 using FlowSim.Scenarios.Records;
 
-namespace FlowSim.Scenarios.Running;
+namespace FlowSim.Scenarios.Output;
 
 /// <summary>A results folder: the run cache and each scenario's reports.</summary>
 /// <remarks>Each scenario file has a report folder, such as <c>results/nightly</c>, with a subfolder per scenario; the

@@ -1,16 +1,14 @@
 using System.Security.Cryptography;
 using System.Text;
-using System.Threading;
-using FlowSim.Analysis.Report;
 using FlowSim.Analysis.Report.Html;
 using FlowSim.Scenarios.Evaluation;
 using FlowSim.Scenarios.Format;
-using FlowSim.Scenarios.Output;
 using FlowSim.Scenarios.Planning;
 using FlowSim.Scenarios.Reading;
 using FlowSim.Scenarios.Records;
+using FlowSim.Scenarios.Running;
 
-namespace FlowSim.Scenarios.Running;
+namespace FlowSim.Scenarios.Output;
 
 /// <summary>
 /// The saved result of a <c>tune</c> parameter search, so that other commands can report it without searching again.
@@ -28,12 +26,6 @@ internal sealed record SavedSearch(
     private const string Format = "flowsim-search/1";
 
     private const string ProposalsEnding = "-proposals.yaml", SearchEnding = "-search.txt";
-
-    /// <summary>
-    /// The run ids used by the current <c>tune</c> search. None is missed, as all its stages use
-    /// <see cref="ParallelRunner"/>.
-    /// </summary>
-    private static readonly AsyncLocal<HashSet<string>?> UsedRunIds = new();
 
     /// <summary>The runs of the proposed sets and the scenario's original sets.</summary>
     public IReadOnlyList<PlannedRun> Runs => field ??= Plan.Of(Proposals);
@@ -63,7 +55,7 @@ internal sealed record SavedSearch(
     public static int RunAndSave(
         RunOptions options, ScenarioFile file, Scenario scenario, TextWriter error, Func<int> search)
     {
-        HashSet<string> ids = UsedRunIds.Value = new HashSet<string>();
+        HashSet<string> ids = ParallelRunner.UsedRunIds.Value = new HashSet<string>();
         int code;
         try
         {
@@ -71,7 +63,7 @@ internal sealed record SavedSearch(
         }
         finally
         {
-            UsedRunIds.Value = null;
+            ParallelRunner.UsedRunIds.Value = null;
         }
 
         // Higher exit codes mean that the search did not finish.
@@ -85,10 +77,6 @@ internal sealed record SavedSearch(
             stream => stream.Write(Encoding.ASCII.GetBytes(string.Join('\n', lines) + "\n")));
         return folder.HasFailed ? ExitCode.InputOutputFailure : code;
     }
-
-    /// <summary>Records that the current <c>tune</c> search, if any, used these runs.</summary>
-    public static void MarkUsed(IEnumerable<PlannedRun> runs) =>
-        UsedRunIds.Value?.UnionWith(runs.Select(run => run.Id));
 
     /// <summary>The scenarios of a file that have a <c>tune</c> section, excluding their model variants.</summary>
     public static IEnumerable<Scenario> ScenariosWithSearch(ScenarioFile file) =>

@@ -171,7 +171,7 @@ internal sealed class PastedFlags(WrittenScenario written, Profile profile, Func
     private IEnumerable<string> WarningsBySet() => DescribeUnapplied(flag => SetPrefix(flag.Layer))
         .Concat(layers.SelectMany(
             (_, layer) => Flags.Warnings(FlagsIn(layer)).Select(warning => SetPrefix(layer) + warning)))
-        .Select(warning => Analysis.Report.MetricFormatter.Capitalized(warning)
+        .Select(warning => MetricFormatter.Capitalized(warning)
             + (warning.EndsWith('?') ? "" : "."));
 
     private string SetPrefix(int layer) =>

@@ -43,6 +43,10 @@ internal sealed class ParallelRunner(RecordStore store, ScenarioFile file, int w
     /// </summary>
     private const double ProfilingPaysOffSeconds = 56;
 
+    /// <summary>Collects the ids of the runs that the current <c>tune</c> search uses; null outside a search. None is
+    /// missed, as all its stages use this class.</summary>
+    public static AsyncLocal<HashSet<string>?> UsedRunIds { get; } = new();
+
     private readonly bool isCrossChecked = engine != QueueKind.Wheel;
 
     /// <summary>The CPU time that the worker processes spent on runs.</summary>
@@ -62,7 +66,7 @@ internal sealed class ParallelRunner(RecordStore store, ScenarioFile file, int w
     public void Run(IReadOnlyList<PlannedRun> runs, Action<FinishedRun> onFinished, Action<double> onProgress,
         CancellationToken cancel)
     {
-        SavedSearch.MarkUsed(runs);
+        UsedRunIds.Value?.UnionWith(runs.Select(run => run.Id));
         IGrouping<string, PlannedRun>[] runsById = [.. runs.GroupBy(run => run.Id)];
         PlannedRun[] toSimulate =
             [.. runsById.Where(run => isFresh || isCrossChecked || !store.Has(run.Key)).Select(run => run.First())];

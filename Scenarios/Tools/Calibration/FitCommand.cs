@@ -1,5 +1,6 @@
 using System.Threading;
 using FlowSim.Scenarios.Format;
+using FlowSim.Scenarios.Output;
 using FlowSim.Scenarios.Reading;
 using FlowSim.Scenarios.Records;
 using FlowSim.Scenarios.Running;

@@ -1,5 +1,4 @@
 using System.Text.RegularExpressions;
-using FlowSim.Analysis.Report;
 using FlowSim.Scenarios.Format;
 using FlowSim.Scenarios.Reading;
 using static FlowSim.Scenarios.Calibration.YamlEdit;

@@ -6,6 +6,7 @@ using FlowSim.Analysis.Report.Html;
 using FlowSim.Analysis.Result;
 using FlowSim.Scenarios.Evaluation;
 using FlowSim.Scenarios.Format;
+using FlowSim.Scenarios.Output;
 using FlowSim.Scenarios.Planning;
 using FlowSim.Scenarios.Reading;
 using FlowSim.Scenarios.Records;

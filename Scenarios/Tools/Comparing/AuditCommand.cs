@@ -3,6 +3,7 @@ using FlowSim.Analysis.Comparison;
 using FlowSim.Analysis.Report;
 using FlowSim.Scenarios.Evaluation;
 using FlowSim.Scenarios.Format;
+using FlowSim.Scenarios.Output;
 using FlowSim.Scenarios.Planning;
 using FlowSim.Scenarios.Running;
 

@@ -1,5 +1,4 @@
 using System.Text;
-using FlowSim.Analysis.Report;
 using FlowSim.Scenarios.Output;
 using FlowSim.Scenarios.Running;
 

@@ -1,5 +1,4 @@
 using FlowSim.Analysis.Measures;
-using FlowSim.Analysis.Report;
 using FlowSim.Analysis.Report.Html;
 using FlowSim.Analysis.Statistics;
 using static System.FormattableString;

@@ -1,5 +1,4 @@
 using FlowSim.Analysis.Comparison;
-using FlowSim.Analysis.Report;
 using FlowSim.Analysis.Result;
 
 namespace FlowSim.Scenarios.Regression;

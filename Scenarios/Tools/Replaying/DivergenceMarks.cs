@@ -1,7 +1,6 @@
 using System.Threading;
 using FlowSim.Analysis.Divergence;
 using FlowSim.Analysis.Measures;
-using FlowSim.Analysis.Report;
 using FlowSim.Analysis.Timeline;
 using FlowSim.Specs;
 

@@ -1,5 +1,4 @@
 using System.Text;
-using FlowSim.Analysis.Report;
 using FlowSim.Oracles;
 using FlowSim.Scenarios.Records;
 

@@ -1,5 +1,4 @@
 using System.Threading;
-using FlowSim.Analysis.Report;
 using FlowSim.Analysis.Timeline;
 using FlowSim.Oracles;
 using FlowSim.Scenarios.Planning;

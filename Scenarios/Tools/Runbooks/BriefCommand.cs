@@ -3,6 +3,7 @@ using System.Threading;
 using FlowSim.Analysis.Report.Html;
 using FlowSim.Scenarios.Evaluation;
 using FlowSim.Scenarios.Format;
+using FlowSim.Scenarios.Output;
 using FlowSim.Scenarios.Planning;
 using FlowSim.Scenarios.Reading;
 using FlowSim.Scenarios.Records;

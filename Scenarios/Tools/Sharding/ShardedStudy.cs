@@ -1,4 +1,3 @@
-using FlowSim.Analysis.Report;
 using FlowSim.Scenarios.Output;
 using FlowSim.Scenarios.Planning;
 using FlowSim.Scenarios.Records;

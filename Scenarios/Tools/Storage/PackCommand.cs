@@ -1,13 +1,11 @@
 using System.Text;
 using FlowSim.Analysis.Measures;
-using FlowSim.Analysis.Report;
 using FlowSim.Scenarios.Format;
 using FlowSim.Scenarios.Output;
 using FlowSim.Scenarios.Planning;
 using FlowSim.Scenarios.Reading;
 using FlowSim.Scenarios.Records;
 using FlowSim.Scenarios.Regression;
-using FlowSim.Scenarios.Running;
 
 namespace FlowSim.Scenarios.Storage;
 

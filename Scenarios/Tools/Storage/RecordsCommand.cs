@@ -1,5 +1,4 @@
 using FlowSim.Analysis.Measures;
-using FlowSim.Analysis.Report;
 using FlowSim.Scenarios.Reading;
 using FlowSim.Scenarios.Records;
 

@@ -1,12 +1,10 @@
 using System.IO.Compression;
 using System.Security.Cryptography;
-using FlowSim.Analysis.Report;
 using FlowSim.HotStuff;
 using FlowSim.Scenarios.Output;
 using FlowSim.Scenarios.Planning;
 using FlowSim.Scenarios.Reading;
 using FlowSim.Scenarios.Records;
-using FlowSim.Scenarios.Running;
 
 namespace FlowSim.Scenarios.Storage;
 

@@ -1,5 +1,4 @@
 using System.Text.Json.Nodes;
-using FlowSim.Analysis.Report;
 using FlowSim.Analysis.Result;
 using FlowSim.Scenarios.Format;
 using FlowSim.Scenarios.Output;

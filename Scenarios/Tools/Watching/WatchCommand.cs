@@ -1,5 +1,6 @@
 using System.Threading;
 using System.Threading.Tasks;
+using FlowSim.Scenarios.Output;
 using FlowSim.Scenarios.Planning;
 using FlowSim.Scenarios.Records;
 using FlowSim.Scenarios.Running;

@@ -16,8 +16,9 @@ public sealed class LayerTests
         ["Simulator Runtime", "Oracles"],
 
         ["Statistics", "Timeline"], ["Measures"], ["Divergence"], ["Causes"], ["Metrics"], ["Comparison"], ["Result"],
-        ["Values"], ["Phrases"], ["Layout"], ["Labels"], ["Stories", "Subjects"], ["Tables"], ["Findings"],
-        ["Outcomes"], ["Topics"], ["Rows"], ["Answers"], ["Files", "Writers"], ["Html"], ["Plots"],
+        ["Values"], ["Phrases"], ["Layout"],
+        ["Labels"], ["Stories", "Subjects"], ["Tables"], ["Findings"], ["Outcomes"], ["Topics"], ["Rows"], ["Answers"],
+        ["Files", "Writers"], ["Html"], ["Plots"],
 
         ["Sources"], ["Product"], ["Reading"], ["Format"], ["Planning"], ["Records", "Workers"],
         ["Running Evaluation Output"],
@@ -31,7 +32,7 @@ public sealed class LayerTests
 
     /// <summary>The folders whose subfolders have layers of their own.</summary>
     private static readonly string[] Containers =
-        ["Simulator", "Analysis", "Report", "Scenarios", "Product", "Tools", "Evidence"];
+        ["Simulator", "Analysis", "Text", "Report", "Scenarios", "Product", "Tools", "Evidence"];
 
     private static readonly string[] AnswerFolders =
     [
@@ -60,19 +61,20 @@ public sealed class LayerTests
             && PlaceOf(use.Home).Layer >= PlaceOf(use.User).Layer), Is.Empty);
     }
 
-    /// <summary>The steps that give plans, metrics and exit codes may word a message. They cannot ask what a finding, a
-    /// topic or an answer says, nor use the exporters.</summary>
+    /// <summary>The steps that give plans, metrics and exit codes may word a message with the shared text. They cannot
+    /// ask what a finding, a topic or an answer says.</summary>
     [Test]
-    public void The_steps_before_the_report_use_only_its_wording()
+    public void The_first_four_steps_do_not_use_the_report()
     {
-        string[] steps = ["Reading", "Format", "Planning", "Records", "Workers", "Evaluation"];
+        string[] steps = ["Product", "Reading", "Format", "Planning", "Records", "Workers", "Running", "Evaluation"];
         TypeUse[] uses = [.. ListUses(file => steps.Contains(FolderOf(file)))];
         Assert.That(uses.Select(use => FolderOf(use.User)).Distinct(), Is.EquivalentTo(steps));
-        Assert.That(uses.Where(use => FolderOf(use.Home) is "Output"
-            || (use.Home.StartsWith("Analysis/", StringComparison.Ordinal)
-                && PlaceOf(use.Home).Layer > Places["Labels"].Layer)), Is.Empty);
+        Assert.That(uses.Where(use => use.Home.StartsWith("Analysis/Report/", StringComparison.Ordinal)), Is.Empty);
+        // These two drive the last three steps, and pass each outcome to the exporters.
+        Assert.That(uses.Where(use => FolderOf(use.Home) is "Output").Select(use => Path.GetFileName(use.User))
+            .Distinct(), Is.EquivalentTo(["Batch.cs", "RunCommand.cs"]));
         // Evaluation takes the runs that were simulated, but knows no command, option or results folder.
-        Assert.That(uses.Where(use => FolderOf(use.Home) is "Running"
+        Assert.That(uses.Where(use => FolderOf(use.Home) is "Running" && FolderOf(use.User) is not "Running"
             && use.Type != typeof(IRunSource) && use.Type != typeof(FinishedRun)), Is.Empty);
     }
 

@@ -12,7 +12,7 @@ internal static class KeyHints
     private const string CrashEvery = "crash-every";
 
     private static string CountKeyList =>
-        Analysis.Report.Strings.Joined(CountKey.All.Select(countKey => $"'{countKey.Key}'"), "or");
+        Strings.Joined(CountKey.All.Select(countKey => $"'{countKey.Key}'"), "or");
 
     /// <summary>
     /// Extends an unknown-key error with the section where the key belongs, if the scenario allows that section.

@@ -1,5 +1,5 @@
 using FlowSim.Scenarios.Reading;
-using static FlowSim.Analysis.Report.Strings;
+using static FlowSim.Analysis.Text.Strings;
 
 namespace FlowSim.Scenarios.Format;
 

@@ -122,7 +122,7 @@ internal sealed class InputPath(Field[] chain)
         get
         {
             IEnumerable<Field> named = Root.Key is "processing" or "outages" ? chain : chain.Skip(1);
-            return Analysis.Report.MetricFormatter.Capitalized(
+            return MetricFormatter.Capitalized(
                 string.Join(": ", named.Select(key => key.Key.Replace('-', ' '))));
         }
     }
@@ -142,7 +142,7 @@ internal sealed class InputPath(Field[] chain)
     [
         new Field<YamlNode>(path, Applies.Always, new UnreadShape(SweepFormat.Value), "")
         {
-            Label = keys is [var only] ? only.Label : Analysis.Report.MetricFormatter.Capitalized(keys[0].Leaf.Key),
+            Label = keys is [var only] ? only.Label : MetricFormatter.Capitalized(keys[0].Leaf.Key),
         },
     ])
     { KeysInConditions = keys };

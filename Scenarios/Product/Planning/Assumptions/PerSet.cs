@@ -58,7 +58,7 @@ internal sealed class PerSet<T>(IReadOnlyList<T> items, Func<T, string> setOf)
             && groups is [{ Value: null, Sets: { Length: <= MaxNamedSets } setsWithoutValue }, _])
             return $"{withoutSetNames} (not in {Words.List(setsWithoutValue)})";
         if (variesWithinSet || !isShort) return isInAll ? withoutSetNames : $"{withoutSetNames} (in some sets)";
-        return Analysis.Report.Strings.Joined(withValue.Select(entry =>
+        return Strings.Joined(withValue.Select(entry =>
             $"{entry.Value} (in {(entry.Sets.Length > MaxNamedSets ? "the other sets" : Words.List(entry.Sets))})"),
             "or");
     }

@@ -1,4 +1,3 @@
-using FlowSim.Analysis.Report;
 using FlowSim.Scenarios.Format;
 using FlowSim.Upgrades;
 

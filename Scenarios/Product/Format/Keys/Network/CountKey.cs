@@ -1,4 +1,3 @@
-using FlowSim.Analysis.Report;
 using FlowSim.Scenarios.Reading;
 
 namespace FlowSim.Scenarios.Format;

@@ -112,7 +112,7 @@ internal static class OwnProcedureFormat
     /// <summary>A setting as a key that a sweep can vary.</summary>
     private static Field SettingField(string name) => new Field<string>(name, Applies.Always, SettingValue,
         "A procedure's setting.")
-    { Label = Analysis.Report.MetricFormatter.Capitalized(name.Replace('-', ' ')) };
+    { Label = MetricFormatter.Capitalized(name.Replace('-', ' ')) };
 
     /// <summary>If a sweep's unknown parameter ends with a procedure's setting, the paths to write; else
     /// null.</summary>

@@ -1,4 +1,3 @@
-using FlowSim.Analysis.Report;
 using static System.FormattableString;
 
 namespace FlowSim.Scenarios.Format;
