@@ -59,7 +59,7 @@ internal static class ShardsVerb
 
             PlanNotes.Print(study.Sample, error);
             // Scenarios that share their list of ineffective keys warn only once.
-            var scenarios = study.Sample.Select(run => run.Scenario).DistinctBy(scenario => scenario.IdleKeys);
+            var scenarios = study.Sample.Select(run => run.Scenario).DistinctBy(scenario => scenario.Notes.IdleKeys);
             foreach (var scenario in scenarios)
                 error.Write(string
                     .Concat(PlanNotes.IneffectiveKeyWarnings(scenario).Select(line => $"{scenario.Name}: {line}\n")));

@@ -38,9 +38,9 @@ internal static class DivergenceEvaluation
         {
             MainRole = scenario.Grid?.Grid.Role ?? Role.Execution,
             ComparesStrategies = namingParts is [StrategyPart],
-            PlannedActivation = scenario.StudyActivation,
-            Assumptions = scenario.IsStudy ? scenario.StudyAssumptions
-                : AssumptionsOf([.. distinctArms.Select(armRuns => armRuns.First().Run)]),
+            PlannedActivation = scenario.Study?.Activation,
+            Assumptions = scenario.Study?.Assumptions
+                ?? AssumptionsOf([.. distinctArms.Select(armRuns => armRuns.First().Run)]),
         };
         result = result.WithImpact(planned, arms);
         return scenario.Compression?.InRealTime(result) ?? result;

@@ -70,7 +70,7 @@ internal sealed record EvaluationPlan
     public RealClock? ClockOf(PlannedRun run)
     {
         if (Scenario.Compression is not { } compression) return null;
-        return Scenario.Clocks?.GetValueOrDefault(run.Set.Name)
+        return Scenario.Study?.Clocks?.GetValueOrDefault(run.Set.Name)
             ?? StudyClock.Inferred(compression, run.Spec.Upgrade?.Operators);
     }
 

@@ -112,7 +112,7 @@ internal static class Evaluator
         ScenarioOutcome common = CreateCommonOutcome(runs);
         ScoreResult[] scores = [.. grid.Scoreboard.Select(score =>
             new ScoreResult(score.Criterion, score.Strategy, score.Verdict, score.Met, score.Seeds))];
-        if (runs.Scenario.OrderingArms.Count > 0)
+        if (runs.Scenario.HasOrderings)
         {
             LimitationsResult limitations = LimitationsEvaluation.Evaluate(runs, grid);
             // Replay the run of the worst ordering under the study's own mechanism. OrderingOutcome lists the worst
@@ -161,14 +161,14 @@ internal static class Evaluator
         {
             Scenario = scenario.Name,
             Question = scenario.Question,
-            Descriptions = scenario.Descriptions,
-            SetValues = scenario.DifferingValues?.Value,
+            Descriptions = scenario.Notes.Descriptions,
+            SetValues = scenario.Notes.DifferingValues?.Value,
             LargeOperators =
                 [.. runsByCondition
                     .SelectMany(variant => LateSelection.FindLargeOperators(variant.Completed.Select(run => run.Run)))],
             AssumedValues =
                 AssumedValues.In(runsByCondition.SelectMany(variant => variant.Completed, (_, run) => run.Run)),
-            IsScaledDown = scenario.IsScaledDown,
+            IsScaledDown = scenario.Study is { IsScaledDown: true },
             Levels = SimulatedLevels.List(scenario, [.. runsByCondition.Skip(1).Select(variant => variant.Scenario)]),
             NameParts = SweepFactors.NamePartsIn(scenario),
             PlannedSubject = scenario.Subject?.Value,
@@ -193,7 +193,7 @@ internal static class Evaluator
             Unchanged = UnchangedSearch.Detect(runs),
             Caveats = PlanCaveats.FindAll(runsByCondition.Concat(runs.SelectVariants(scenario.Challenge))
                 .Select(variant => variant.Completed.Select(run => run.Run))),
-            IneffectiveKeys = scenario.IdleKeys?.Value ?? [],
+            IneffectiveKeys = scenario.Notes.IdleKeys?.Value ?? [],
             IgnoredFlags = ListIgnoredFlags(runs),
             SetsNotInFlowGo = GapSearch.FindSets(runs),
             VariantsNotInFlowGo = GapSearch.FindVariants(runs),
@@ -203,7 +203,7 @@ internal static class Evaluator
             Bounds = bounds.All,
             Divergence = runs.Divergence,
             ScheduleEstimates = FindScheduleEstimates(runs),
-            Joiners = scenario.Joiners.Count > 0 ? scenario.Joiners : null,
+            Joiners = scenario.Study?.Joiners is [_, ..] joiners ? joiners : null,
             TimeCompression = scenario.Compression,
         });
     }
@@ -211,9 +211,9 @@ internal static class Evaluator
     /// <summary>The scenario's notes on ignored flags, and those that only a variant has.</summary>
     private static IReadOnlyList<string> ListIgnoredFlags(ScenarioRuns runs) =>
     [
-        .. runs.Scenario.IgnoredFlags,
+        .. runs.Scenario.Notes.IgnoredFlags,
         .. from variant in runs.Variants
-           from note in variant.Scenario.IgnoredFlags.Except(runs.Scenario.IgnoredFlags)
+           from note in variant.Scenario.Notes.IgnoredFlags.Except(runs.Scenario.Notes.IgnoredFlags)
            select $"Under '{variant.Scenario.Variant}': {note}",
     ];
 
@@ -256,7 +256,8 @@ internal static class Evaluator
     private static int? CountSeedsWithOutage(ScenarioRuns runs)
     {
         Scenario scenario = runs.Scenario;
-        if (scenario.Strata is not null || scenario.Sets.All(set => scenario.WithSet(set).Outages is null)) return null;
+        if (scenario.Study?.Strata is not null || scenario.Sets.All(set => scenario.WithSet(set).Outages is null))
+            return null;
         return runs.Completed
             .Where(run => EventScreen.FirstOutage(run.Run.Spec)?.Nanoseconds < run.Record.EndedAtNanoseconds)
             .DistinctBy(run => run.Run.Spec.Seed).Count();

@@ -28,9 +28,9 @@ internal sealed class LimitationsEvaluation(GridStudy grid, string mechanismName
         Time: UpgradePeriod.AfterActivation, IsImageNew: true, State: UpgradePeriod.BeforeActivation);
 
     public static LimitationsResult Evaluate(ScenarioRuns runs, GridStudy grid) => new(
-        [.. grid.Strategies.Zip(runs.Scenario.OrderingArms,
+        [.. grid.Strategies.Zip(runs.Scenario.Study!.OrderingArms,
             (name, arm) => new LimitationsEvaluation(grid, name).Evaluate(arm, AssumptionsOf(runs.Scenario, name)))],
-        runs.Scenario.StudyAssumptions)
+        runs.Scenario.Study.Assumptions)
     {
         MechanismBySet = runs.Scenario.Sets.ToDictionary(set => set.Name, set => set.Cell[0]),
     };

@@ -30,7 +30,7 @@ internal static class OverloadSearch
                        $"sealing does not keep up: its lag still grows by {arm.Impact.LagTrend:0} blocks a minute"),
                    // The divergence report shows this problem too, except in a 'rare-cause' study, where it omits the
                    // rollout's impact.
-                   IsInDivergence = runs.Scenario.Strata is null,
+                   IsInDivergence = runs.Scenario.Study?.Strata is null,
                },
         ];
         bool isPlainComparison = runs.Scenario is { Map: null, Grid: null, Arms.Count: 0 };

@@ -19,7 +19,7 @@ internal static class RareCauseEvaluation
     /// </summary>
     public static ScenarioResult AddStrata(ScenarioRuns runs, ScenarioResult result)
     {
-        if (runs.Scenario.Strata is not { Cause: var cause } strata) return result;
+        if (runs.Scenario.Study?.Strata is not { Cause: var cause } strata) return result;
         (Stratum? Stratum, NodeRange? Lost, ScenarioRuns Runs)[] byStratum =
         [
             .. strata.All.Select(entry => (entry.Stratum, entry.LostNodes, runs.SelectSeeds(seed =>

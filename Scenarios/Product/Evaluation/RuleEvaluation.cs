@@ -43,7 +43,7 @@ internal static class RuleEvaluation
     /// all nodes at once, so it is not a rollout.</remarks>
     public static RuleRollout[]? FindRollouts(ScenarioRuns scenarioRuns)
     {
-        bool hasScreenedSeeds = scenarioRuns.Scenario.Strata is not null;
+        bool hasScreenedSeeds = scenarioRuns.Scenario.Study?.Strata is not null;
         if (hasScreenedSeeds) return null;
         RuleRollout[] rollouts =
         [

@@ -36,7 +36,7 @@ internal static class RunRows
             .SelectMany(arm => arm.CountedRuns).ToLookup(run => run.Key);
         var weights = (rareCause is null ? [] : RunWeight.AllIn(rareCause)).ToDictionary(weight => weight.Run);
         IReadOnlySet<ulong>? ordinarySeeds =
-            runs.Scenario.Strata?.UnscreenedSeeds is { Count: > 0 } seeds ? seeds : null;
+            runs.Scenario.Study?.Strata?.UnscreenedSeeds is { Count: > 0 } seeds ? seeds : null;
         return [.. runs.Variants.Prepend(runs).SelectMany(RowsOf)];
 
         IEnumerable<RunRow> RowsOf(ScenarioRuns variant)
@@ -85,7 +85,7 @@ internal static class RunRows
             from xLevel in x.Levels
             select (ScenarioMap.CellName(xLevel, yLevel),
                 (FactorLevel[])[LevelOfAxis(x, xLevel), LevelOfAxis(y, yLevel)]),
-        { OrderingArms.Count: > 0 } => LevelsOfCells(scenario, "mechanism", "ordering"),
+        { HasOrderings: true } => LevelsOfCells(scenario, "mechanism", "ordering"),
         { Grid: not null } => LevelsOfCells(scenario, "strategy", "case", "sensitivity"),
         _ => scenario.Sets.Select(set => (set.Name, SweepFactors.LevelsOf(set))),
     };

@@ -68,7 +68,7 @@ internal sealed class SameRuns
 
     /// <summary>The keys in which two sets differ; empty if the scenario does not list them.</summary>
     public string[] DifferingKeys(SameRuns other) =>
-        Scenario.DifferingValues?.Value is { } valuesBySet && valuesBySet.TryGetValue(Set, out var ours)
+        Scenario.Notes.DifferingValues?.Value is { } valuesBySet && valuesBySet.TryGetValue(Set, out var ours)
         && valuesBySet.TryGetValue(other.Set, out var theirs)
             ? [.. ours.Keys.Where(key => ours[key] != theirs[key])]
             : [];
@@ -88,7 +88,7 @@ internal sealed class SameRuns
         if (IneffectiveDifference.IsOnlyDifferenceBetween(runs[0].Run, other.runs[0].Run)) return true;
         if (Set == other.Set || Scenario.Map is not null) return false;
         // A set may also repeat a value that the other inherits.
-        IReadOnlyList<IneffectiveKey> ineffective = Scenario.IdleKeys?.Value ?? [];
+        IReadOnlyList<IneffectiveKey> ineffective = Scenario.Notes.IdleKeys?.Value ?? [];
         return DifferingKeys(other) is [_, ..] keys && keys.All(path => ineffective.Any(key => key.Covers(path)));
     }
 

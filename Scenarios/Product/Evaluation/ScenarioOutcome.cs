@@ -85,7 +85,7 @@ internal sealed record ScenarioOutcome(ScenarioResult Result, IReadOnlyList<Meas
     {
         { Command: not ReportingCommands.Run } => $"{Command.ToString().ToLowerInvariant()}.md",
         { Source.Scenario.Map: not null } => "map.md",
-        { Source.Scenario.OrderingArms: [_, ..] } => "limitations.md",
+        { Source.Scenario.HasOrderings: true } => "limitations.md",
         { Source.Scenario.Grid: not null, Result.RareCause: null } => "grid.md",
         _ => Result.IsUpgradeStudy ? "divergence.md" : SummaryFile,
     };

@@ -87,7 +87,7 @@ internal sealed partial record ScenarioRuns(Scenario Scenario, int Planned, IRea
         EvaluationPlan evaluationPlan = new(scenario, () => planned);
         CompletedRun[] runs = new RunCompletion(evaluationPlan).Complete(found);
         // Studies of a rare cause or of orderings must not pool their runs.
-        bool hasOwnDivergenceEvaluation = scenario is not { Strata: null, OrderingArms: [] };
+        bool hasOwnDivergenceEvaluation = scenario.Study?.Strata is not null || scenario.HasOrderings;
         return new ScenarioRuns(scenario, planned.Length, runs)
         {
             EvaluationPlan = evaluationPlan,

@@ -40,7 +40,7 @@ internal sealed class UnchangedSearch
     public static UnchangedRuns Detect(ScenarioRuns baseCase)
     {
         // The cells of 'orderings' are generated, and many of them coincide.
-        if (baseCase.Completed.Count == 0 || baseCase.Scenario.OrderingArms.Count > 0) return UnchangedRuns.None;
+        if (baseCase.Completed.Count == 0 || baseCase.Scenario.HasOrderings) return UnchangedRuns.None;
         UnchangedSearch search = new(baseCase);
         bool hasCells = baseCase.Scenario is { Map: not null } or { Grid: not null, Arms.Count: 0 };
         VariantPart[] parts =

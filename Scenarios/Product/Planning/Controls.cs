@@ -54,7 +54,7 @@ internal static class Controls
     private static bool AsksWhatHappens(Scenario scenario) => scenario is
     {
         Variant: null, Sets.Count: 1, Conditions: [], Decides: [], Limits: [], Expectations: [],
-        Map: null, Tune: null, Strata: null, OrderingArms: [],
+        Map: null, Tune: null, HasOrderings: false, Study: null or { Strata: null },
     };
 
     /// <summary>A run without twins, the second processes of Byzantine nodes. Selectors may have drawn them, so the run

@@ -18,7 +18,7 @@ internal static class LoneVariant
     /// <param name="keepsExpectations">Whether it gets the expectations that apply under its condition.</param>
     public static YamlMapping Build(InputFile file, Scenario scenario, bool keepsExpectations = true)
     {
-        YamlMapping written = scenario.Expansion
+        YamlMapping written = scenario.Study?.Expansion
             ?? ScriptLength.WithDurationKey(LoneScenario.Read(file, scenario), scenario);
         // Some variants yield to the scenario's own keys (below), and others override them (above).
         (IReadOnlyList<ModelVariant> below, IReadOnlyList<ModelVariant> above) = LayersOf(scenario);
@@ -36,7 +36,7 @@ internal static class LoneVariant
         foreach (YamlEntry added in below.Concat(above).SelectMany(variant => variant.Additions)
             .Where(entry => entry.Key.Text is SetConfigFormat.Name))
             written = AppendToList(written, added);
-        if (scenario.Expansion is not null && above.Any(variant => variant.OverridesSets))
+        if (scenario.IsStudy && above.Any(variant => variant.OverridesSets))
             written = written.With("sets", Entries(written.Find("sets"))
                 .Select(set => set.With(Overrides.OverriddenByVariants(SetFormat.Section.Read(set), above).Keys)));
         if (scenario.Variant is not null) written = WithLists(written, scenario);
@@ -51,7 +51,7 @@ internal static class LoneVariant
 
     /// <summary>A scenario's variants, without what the expansion of its study has from them already.</summary>
     public static (IReadOnlyList<ModelVariant> Below, IReadOnlyList<ModelVariant> Above) LayersOf(Scenario scenario) =>
-        scenario.Expansion is null ? scenario.VariantLayers
+        !scenario.IsStudy ? scenario.VariantLayers
             : (scenario.VariantLayers.Below, StudyOverlay.Without(scenario.VariantLayers.Above));
 
     /// <summary>A valid name for the scenario: <c>study@early</c> becomes <c>study-early</c>.</summary>

@@ -46,7 +46,8 @@ internal sealed class PastedFlags(WrittenScenario written, Profile profile, Func
             scenario = fitting;
         }
 
-        return scenario with { Notes = [.. WarningsByLine(), .. scenario.Notes], IgnoredFlags = [.. WarningsBySet()] };
+        string[] remarks = [.. WarningsByLine(), .. scenario.Notes.Remarks];
+        return scenario with { Notes = scenario.Notes with { Remarks = remarks, IgnoredFlags = [.. WarningsBySet()] } };
     }
 
     private YamlNode? FlagsIn(int layer) =>

@@ -129,7 +129,7 @@ internal static class PlannedWindow
     public static SimDuration LongestRestoreTail => OlderBackups.NegligibleAge;
 
     /// <summary>The planned time of the last activation of new rules.</summary>
-    public static SimTime ActivationOf(PlannedRun run) => run.Scenario.StudyActivation
+    public static SimTime ActivationOf(PlannedRun run) => run.Scenario.Study?.Activation
         ?? PlannedLength.TimeOf(Activations(run).DefaultIfEmpty().Max(), run.Set);
 
     /// <summary>

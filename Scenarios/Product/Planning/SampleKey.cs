@@ -8,5 +8,6 @@ namespace FlowSim.Scenarios.Planning;
 internal sealed record SampleKey(string Scenario, string Set, Stratum? Stratum, NodeRange? LostNodes)
 {
     public static SampleKey Of(PlannedRun run) => new(run.Key.Scenario, run.Key.Set,
-        run.Scenario.Strata?.Find(run.Key.Seed), run.Scenario.Strata?.LostNodes.GetValueOrDefault(run.Key.Seed));
+        run.Scenario.Study?.Strata?.Find(run.Key.Seed),
+        run.Scenario.Study?.Strata?.LostNodes.GetValueOrDefault(run.Key.Seed));
 }

@@ -76,29 +76,35 @@ internal sealed class ScenarioResolver(SourceFiles files, int format)
             Variant = variantName,
             Question = written.Question,
             Tags = written.Tags,
-            Descriptions =
-                written.Expanded?.Descriptions ?? SetFormat.Descriptions(written.Sets.Select(set => (set.Name, set))),
-            DifferingValues = new(() => SetValues.FindDiffering(written, writtenSets, sets, layers)),
             Profile = profile.Name,
             ProfileHasSchedule = profile.HasSchedule,
             Nodes = population.Nodes,
             OverridesNodeCounts = resolver.WrittenSets.Any(set => set.NodeCounts.Entries.Count > 0),
             NodesAt = layers.PositionOf(ModelFormat.Nodes),
-            Notes = [.. YamlMistake.WarnIfTruncated(files.Root, written.QuestionAt), .. resolver.Notes,
-                .. written.Expanded?.Notes ?? [], .. snapshot?.Notes ?? [], .. FindNotes(written, unexpanded)],
-            AmbiguityWarnings = unexpanded.CommaNotes,
+            Notes = new ScenarioNotes
+            {
+                Remarks = [.. YamlMistake.WarnIfTruncated(files.Root, written.QuestionAt), .. resolver.Notes,
+                    .. written.Expanded?.Notes ?? [], .. snapshot?.Notes ?? [], .. FindNotes(written, unexpanded)],
+                AmbiguityWarnings = unexpanded.CommaNotes,
+                OverrideTexts = layers.OverrideTexts,
+                Calibrations = layers.Calibrations,
+                Descriptions = written.Expanded?.Descriptions
+                    ?? SetFormat.Descriptions(written.Sets.Select(set => (set.Name, set))),
+                DifferingValues = new(() => SetValues.FindDiffering(written, writtenSets, sets, layers)),
+            },
+            Study = written.Expanded is { } study && variantName is not null
+                ? study with { Source = null }
+                : written.Expanded,
             Inputs = new WrittenInputs(unexpanded, written.Expanded?.Source?.Sets ?? unexpanded.Sets,
                 usesPlacement: resolver.NodeList?.Nodes.Any(node => node.Region is null) ?? true),
             VariantLayers = (below, writtenAbove),
             Network = population.Network,
             RegionsAt = population.RegionsAt,
-            OverrideTexts = layers.OverrideTexts,
             Inherited = layers.Inherited,
             ProfileSections = profile.Model,
             Processing = layers.ReadProcessing(),
             Pipeline = pipeline,
             Protocol = protocol,
-            Calibrations = layers.Calibrations,
             Assumed = variants.Assumed,
             CancelledOverrides = [.. (variantName is null ? variants.WrittenNames : [variantName])
                 .SelectMany(variant => variants.CancelledIn(variant, writtenSets)).Distinct()],
@@ -145,7 +151,6 @@ internal sealed class ScenarioResolver(SourceFiles files, int format)
             Tune = written.Tune,
             SkippedRules = unexpanded.SkippedRules,
         };
-        if (written.Expanded is { } study) scenario = AddStudy(scenario, study);
         Validate(scenario, written);
         return scenario;
     }
@@ -174,27 +179,6 @@ internal sealed class ScenarioResolver(SourceFiles files, int format)
         .. written.Sets.Select(set => set.Description?.At).OfType<SourcePosition>().Distinct()
             .SelectMany(position => YamlMistake.WarnIfTruncated(files.Root, position)),
     ];
-
-    private static Scenario AddStudy(Scenario scenario, ExpandedStudy study) => scenario with
-    {
-        IsStudy = true,
-        Caveats = study.Caveats,
-        StudyAssumptions = study.Details,
-        IsScaledDown = study.IsScaledDown,
-        Expansion = study.Scenario,
-        StudyActivation = study.Activation,
-        ExpectedActivation = study.ExpectedActivation,
-        Arms = study.Arms,
-        ChangesOnlyRules = study.ChangesOnlyRules,
-        TestsLiveness = study.TestsLiveness,
-        StudyDecides = study.Decides,
-        ArmMechanisms = study.ArmMechanisms,
-        EstimatedArms = study.EstimatedArms,
-        StudySource = scenario.Variant is null ? study.Source : null,
-        Joiners = study.Joiners,
-        OrderingArms = study.OrderingArms,
-        Clocks = study.Clocks,
-    };
 
     private static void Validate(Scenario scenario, WrittenScenario written)
     {

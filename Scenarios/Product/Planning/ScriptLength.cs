@@ -77,7 +77,7 @@ internal static class ScriptLength
         PlannedRun[] sets = [.. runs.DistinctBy(run => run.Set)];
         Scenario scenario = sets[0].Scenario;
         if (scenario.Length.Earliest is not null) return OpenEnds.Describe(sets[0].End, scenario);
-        if (scenario.Expansion is not null || sets.All(run => run.Spec.Upgrade is null)) return null;
+        if (scenario.IsStudy || sets.All(run => run.Spec.Upgrade is null)) return null;
         SimTime end = sets.Min(run => run.End);
         SimTime needed = SimTime.Max(PlannedWindow.Compute(sets).Until, sets.Max(PlannedWindow.EndOfRollouts));
         if (end >= needed) return null;

@@ -34,17 +34,17 @@ internal sealed record StoredDesign(ulong[]? Seeds, StoredDesign.Period? Window,
                 Period.Of(PlannedWindow.Compute(runs)),
                 Period.Of(PlannedWindow.Compute([.. runs, .. variants.SelectMany(Plan.OnePerSet)])),
             ],
-            Activation: scenario.StudyActivation?.Nanoseconds,
+            Activation: scenario.Study?.Activation.Nanoseconds,
             Compression: scenario.Compression is { } compression
                 ? new Clock(compression.Factor, compression.ShortensDowntimes, compression.ExceedsRule) : null,
-            Assumptions: [.. scenario.StudyAssumptions],
-            Strata: scenario.Strata is { } strata ? Sample.Of(strata) : null);
+            Assumptions: [.. scenario.Study?.Assumptions ?? []],
+            Strata: scenario.Study?.Strata is { } strata ? Sample.Of(strata) : null);
     }
 
     /// <summary>The seeds that the planner chose; null if it took those in the file.</summary>
     private static ulong[]? ChooseSeeds(ScenarioFile file, Scenario scenario)
     {
-        if (scenario.Strata is { BySeed: var screened }) return [.. scenario.Seeds.Where(screened.ContainsKey)];
+        if (scenario.Study?.Strata is { BySeed: var screened }) return [.. scenario.Seeds.Where(screened.ContainsKey)];
         return scenario.HasAddedSeeds ? [.. scenario.Seeds.Except(file.MoreSeeds)] : null;
     }
 
@@ -55,7 +55,6 @@ internal sealed record StoredDesign(ulong[]? Seeds, StoredDesign.Period? Window,
         HasBareSeed = Seeds is null && scenario.HasBareSeed,
         DivergenceWindow = Window?.Read(),
         StoredWindows = Derived is [var ownWindow, var sharedWindow] ? (ownWindow.Read(), sharedWindow.Read()) : null,
-        StudyActivation = Activation is { } at ? new SimTime(at) : null,
         Compression = Compression is var (factor, shortensDowntimes, exceedsRule)
             ? new TimeCompression(factor)
             {
@@ -66,9 +65,13 @@ internal sealed record StoredDesign(ulong[]? Seeds, StoredDesign.Period? Window,
                 KeepsBiasedValues = OldPlanning.MeasuresUnderCompression,
             }
             : null,
-        Clocks = Compression?.Factor == scenario.Compression?.Factor ? scenario.Clocks : null,
-        StudyAssumptions = Assumptions,
-        Strata = Strata?.Read(scenario),
+        Study = scenario.Study is not { } study ? null : study with
+        {
+            Activation = Activation is { } at ? new SimTime(at) : study.Activation,
+            Clocks = Compression?.Factor == scenario.Compression?.Factor ? study.Clocks : null,
+            Assumptions = Assumptions,
+            Strata = Strata?.Read(scenario),
+        },
     };
 
     /// <summary>A divergence window, in simulated nanoseconds.</summary>

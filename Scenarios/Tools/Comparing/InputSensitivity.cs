@@ -92,7 +92,7 @@ internal sealed class InputSensitivity
         Arms = [.. scenario.Arms.Select((arm, i) =>
             arm with { IsInFlowGo = FlowGoRules.FindGaps(scenario, scenario.Sets[i]) is [] })],
         ScheduleEstimates = StudyEstimates.Of(scenario).WithInputEffects(),
-        Joiners = scenario.Joiners.Count > 0 ? scenario.Joiners : null,
+        Joiners = scenario.Study?.Joiners is [_, ..] joiners ? joiners : null,
         Sensitivity = new SensitivityResult([]) { Inputs = Result, NotVaried = UnusedInputs },
     };
 
@@ -103,11 +103,11 @@ internal sealed class InputSensitivity
     /// </summary>
     private bool CanEstimateVerdict => StudyEstimates.Of(scenario).All.Count > 0
         && scenario.Decides.All(metric => metric.Text == WindowMetrics.DivergedExecutionShare.Name)
-        && !scenario.HasRunbook && !scenario.ArmMechanisms.Any(arm => arm.SwapsVerifiers);
+        && !scenario.HasRunbook && !scenario.Study!.ArmMechanisms.Any(arm => arm.SwapsVerifiers);
 
     /// <summary>The analysis for an upgrade study; null for other scenarios.</summary>
     public static InputSensitivity? Of(ScenarioFile file, Scenario scenario) =>
-        scenario.StudySource is { } source ? new InputSensitivity(file, scenario, source) : null;
+        scenario.Study?.Source is { } source ? new InputSensitivity(file, scenario, source) : null;
 
     private static PlannedRun FirstRun(Scenario study, int arm) =>
         Plan.CreatePlannerForSet(study, study.Sets[arm], checksInvariants: false)(study.Seeds[0]);

@@ -122,7 +122,7 @@ internal sealed class ModelVariants
         if (Array.Find(scenarios, scenario => !scenario.ComparesSets) is { } withoutComparison)
             throw new ScenarioException(
                 $"scenario {withoutComparison.Name} is a {withoutComparison.CellKind}, which has no single answer; "
-                + (withoutComparison.Strata is null ? "choose another with --scenario"
+                + (withoutComparison.Study?.Strata is null ? "choose another with --scenario"
                     : "remove 'rare-cause' to vary its inputs"));
         // Reject sets with different node counts, and sweeps that have a verdict for each level.
         Array.ForEach(scenarios, scenario => CommitteeFormat.RequirePairedRuns("A test of the assumptions", scenario));

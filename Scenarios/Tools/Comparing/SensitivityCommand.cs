@@ -40,13 +40,13 @@ internal sealed class SensitivityCommand(RunOptions options, TextWriter output, 
                 + "faults, 'max-version', 'early', 'outdated', 'recovery', restarts with 'for' or 'of', or very "
                 + "frequent restarts or restores, and backups at most ten times as old as the rollout is long (10m for "
                 + "a rollout under an hour); the manual lists all conditions; leave out --estimate to simulate");
-        if (scenario is { Assumed.Count: 0, StudySource: null })
+        if (scenario.Assumed.Count == 0 && scenario.Study?.Source is null)
             throw new ScenarioException($"scenario {scenario.Name}: neither it nor its profile lists model "
                 + "assumptions; add them under 'assumed'");
     }
 
     private static bool HasEstimates(Scenario scenario) =>
-        scenario.StudySource is not null && StudyEstimates.Of(scenario).All.Count > 0;
+        scenario.Study?.Source is not null && StudyEstimates.Of(scenario).All.Count > 0;
 
     private int Vary(ScenarioFile file, Scenario scenario, CancellationToken cancel)
     {

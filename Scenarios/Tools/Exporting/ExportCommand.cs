@@ -66,7 +66,7 @@ internal sealed class ExportCommand(RunOptions options, string destination, Text
             + $"{Words.LargeCount(runs.Count, "run")}, "
             + FormattableString.Invariant($"views.parquet with {views:N0} views, and dictionary.csv\n"));
         foreach (Scenario screenedScenario in cached.Select(run => run.Scenario).Distinct()
-            .Where(scenario => scenario.Strata is not null))
+            .Where(scenario => scenario.Study?.Strata is not null))
             output.Write(DescribeScreening(screenedScenario));
         if (cached.Length < runs.Count)
             output.Write(
@@ -107,7 +107,7 @@ internal sealed class ExportCommand(RunOptions options, string destination, Text
         (long rows, long views) = WriteTables(selected, RequestedPeriods.MeasuredIn(selected), cancel);
         output.Write($"{destination}: runs.parquet with {Words.LargeCount(rows, "run")} of build {build}, "
             + FormattableString.Invariant($"views.parquet with {views:N0} views, and dictionary.csv\n"));
-        foreach (Scenario screenedScenario in file.Scenarios.Where(candidate => candidate.Strata is not null
+        foreach (Scenario screenedScenario in file.Scenarios.Where(candidate => candidate.Study?.Strata is not null
             && selected.Any(run => run.Key.Scenario == candidate.Name)))
             output.Write(DescribeScreening(screenedScenario));
         return ExitCode.Ok;

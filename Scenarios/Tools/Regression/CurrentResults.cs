@@ -72,7 +72,7 @@ internal sealed class CurrentResults(
     /// </summary>
     public IEnumerable<string> CommaNotes =>
         from scenario in SelectedRuns.Select(planned => planned.Scenario).Distinct()
-        from note in scenario.AmbiguityWarnings
+        from note in scenario.Notes.AmbiguityWarnings
         select $"{scenario.Name}: note: {note}";
 
     /// <summary>The scenarios of a baseline that this check must cover.</summary>
@@ -152,7 +152,7 @@ internal sealed class CurrentResults(
         BaselineRun[] withOtherTrace =
             [.. runs.Where(comparedRun => comparedRun.HasOtherTrace).Select(comparedRun => comparedRun.Now!)];
         HashSet<string> rareCauseStudies =
-            new(file.Scenarios.Where(scenario => scenario.Strata is not null).Select(scenario => scenario.Name));
+            new(file.Scenarios.Where(scenario => scenario.Study?.Strata is not null).Select(scenario => scenario.Name));
         ChangeTests tests = new([.. runs.Where(comparedRun => !rareCauseStudies.Contains(comparedRun.Key.Scenario))],
             requestedRuns.Select(planned => planned.Scenario).Distinct()
                 .ToDictionary(scenario => scenario.Name, scenario => scenario.Criteria));

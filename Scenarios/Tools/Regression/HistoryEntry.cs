@@ -170,7 +170,8 @@ internal sealed record HistoryEntry(
                 RunKey key = set.Key.WithoutSeed();
                 // The seeds of a rare-cause study are stratified, so a plain summary of them would be biased.
                 IReadOnlyDictionary<string, string> values =
-                    ValuesOf(set, metric => scenario.Strata is null ? Summarize(fileSeedRuns[key], metric) : null);
+                    ValuesOf(set, metric =>
+                        scenario.Study?.Strata is null ? Summarize(fileSeedRuns[key], metric) : null);
                 return new OfSet(key.Set, values, [.. newSeedRuns[key]])
                 {
                     RunInputs = PoolKeys.HashInputs(set),

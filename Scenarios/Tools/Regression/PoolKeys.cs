@@ -17,7 +17,7 @@ internal static class PoolKeys
     {
         Scenario scenario = runOfSet.Scenario;
         // Two studies with different time compression can have the same runs, whose stalls then differ in real time.
-        RealClock? clock = scenario.Clocks?.GetValueOrDefault(runOfSet.Set.Name);
+        RealClock? clock = scenario.Study?.Clocks?.GetValueOrDefault(runOfSet.Set.Name);
         return Hash(
         [
             .. SetInputs.Describe(scenario, runOfSet.Set),

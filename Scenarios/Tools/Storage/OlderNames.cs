@@ -110,7 +110,7 @@ internal sealed class OlderNames
     /// reports or whether a seed has the form that such a study generates.
     /// </summary>
     public bool IsRareCauseSample(string scenario,
-        IEnumerable<Measurement> runs) => ScenarioOf(scenario)?.Strata is not null
+        IEnumerable<Measurement> runs) => ScenarioOf(scenario)?.Study?.Strata is not null
         || runs.Any(run => run.Divergence is not null && SeedScreening.IsCandidate(run.Key.Seed))
         || Directory.EnumerateDirectories(resultsFolder)
             .Any(folder => File.Exists(Path.Combine(folder, scenario, Analysis.Report.RareCauseCsv.RunsFile)));

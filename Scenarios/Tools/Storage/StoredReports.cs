@@ -158,7 +158,7 @@ internal sealed class StoredReports(
         (string name, StoredScenario? scenario) = (runs[0].Key.Scenario, version.Scenario);
         ReportFolder reports = OpenFolder(name, version, GapsOf(runs, isPlanned: scenario is not null));
         bool isRareCauseStudy =
-            scenario is null ? names.IsRareCauseSample(name, runs) : scenario.Runs.Scenario.Strata is not null;
+            scenario is null ? names.IsRareCauseSample(name, runs) : scenario.Runs.Scenario.Study?.Strata is not null;
         if (isRareCauseStudy)
         {
             // Skip medians and verdicts: a rare-cause study's seeds are a stratified sample, so they do not represent

@@ -68,7 +68,7 @@ internal sealed class StoredScenario
     public string FileName => Path.GetFileName(SourcePath ?? file.Name);
 
     /// <summary>Whether this is a rare-cause study, whose seeds are sampled by stratum.</summary>
-    public bool IsStratified => BaseCase.Strata is not null;
+    public bool IsStratified => BaseCase.Study?.Strata is not null;
 
     public IEnumerable<string> Digests => records.Values.Select(record => record.Digest);
 
@@ -83,7 +83,7 @@ internal sealed class StoredScenario
     /// <summary>How many of the scenario's runs violated an invariant, and so have no record.</summary>
     public int ViolationCount => violations.Count;
 
-    public bool HasOtherStrataThan(StoredPlan stored) => BaseCase.Strata is { } strata
+    public bool HasOtherStrataThan(StoredPlan stored) => BaseCase.Study?.Strata is { } strata
         && stored.Designs.GetValueOrDefault(stored.Name)?.Strata is { } storedStrata
         && !storedStrata.HasSameSeedsAndWeights(StoredDesign.Sample.Of(strata));
 

@@ -89,7 +89,7 @@ internal sealed class SearchEvaluation(TunedScenario tuned, ScenarioFile proposa
         return TuneEvaluation.AddTo(Evaluator.Tolerate(result, ProblemKind.VerdictReversed), comparison, tune) with
         {
             HasDefaultMetric = hasDefaultMetric,
-            IneffectiveKeys = tuned.Scenario.IdleKeys?.Value ?? [],
+            IneffectiveKeys = tuned.Scenario.Notes.IdleKeys?.Value ?? [],
             Unchanged = WithUnchangedSearch(result.Unchanged, confirmation.Scenario),
             OverriddenConditions = [.. result.OverriddenConditions.Union(variantRuns?.OverriddenConditions ?? [])],
         };
@@ -109,7 +109,7 @@ internal sealed class SearchEvaluation(TunedScenario tuned, ScenarioFile proposa
         if (Log.UnchangedSeeds is not { } seeds) return confirmed;
         string[] keys = [.. tuned.Scenario.Tune!.Ranges
             .Select(range => range.Input.Setting is null ? range.Input.Path : range.Name)];
-        IReadOnlyList<IneffectiveKey> idleKeys = tuned.Scenario.IdleKeys?.Value ?? [];
+        IReadOnlyList<IneffectiveKey> idleKeys = tuned.Scenario.Notes.IdleKeys?.Value ?? [];
         UnchangedInput search = new(VariedKind.Search, "the values that the search tried", null, seeds)
         {
             Keys = keys,

@@ -69,7 +69,7 @@ internal sealed class EnvironmentControls(YamlMapping scenarioYaml, Scenario sce
 
     private string? WhyDisabled(LastingFault fault)
     {
-        if (scenario.OrderingArms.Count > 0) return "'orderings' has a fixed network.";
+        if (scenario.HasOrderings) return "'orderings' has a fixed network.";
         if (scenario.Map?.Map.Faults().Any(axis => axis.Kind == fault.Kind) is true)
             return "An axis of the map sets this.";
         return sweptInputs.Any(factor => factor.Entry?.Kind?.Key == fault.Kind) ? "The sweep varies this." : null;

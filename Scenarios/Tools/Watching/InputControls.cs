@@ -26,7 +26,7 @@ internal sealed class InputControls(YamlMapping scenarioYaml, Scenario scenario,
 
     private readonly ConditionalWeakTable<ControlSource, YamlMapping> displayCache = [];
     private readonly bool isStudy = scenarioYaml.Find(StudyKey) is not null, hasOrderings =
-        scenario.OrderingArms.Count > 0;
+        scenario.HasOrderings;
     private readonly YamlMapping[] layers =
         [.. sets.Select(set => set.Keys), WithEntries(Overrides.AsSet(scenarioYaml))];
 

@@ -182,7 +182,7 @@ internal sealed class LiveScenario
             return new LiveDraft(file.Files.Root.Text + IncludesComment(includes), file, plan, start, start)
             {
                 IsOriginal = true,
-                Notes = scenario.AmbiguityWarnings,
+                Notes = scenario.Notes.AmbiguityWarnings,
                 ReferencedFiles = includes,
             };
         }
@@ -286,7 +286,8 @@ internal sealed class LiveScenario
             ReferencedFiles = includes,
             Notes =
             [
-                .. MovesBaseline(edits, current) ? [BaselineMovedNote] : (string[])[], .. scenario.AmbiguityWarnings,
+                .. MovesBaseline(edits, current) ? [BaselineMovedNote] : (string[])[],
+                .. scenario.Notes.AmbiguityWarnings,
                 .. PlanNotes.Describe(runs.Where(run => run.Scenario == current))
                     .Where(note => !fileNotes.Contains(WithoutPositions(note))),
             ],

@@ -2,13 +2,13 @@ using FlowSim.Scenarios.Reading;
 
 namespace FlowSim.Scenarios.Format;
 
-/// <summary>An <c>upgrade-study</c> rewritten as an ordinary scenario.</summary>
-/// <param name="Scenario">The scenario with the study replaced by the keys that it expands to.</param>
-/// <param name="Details">What it assumes, in paragraphs.</param>
+/// <summary>An <c>upgrade-study</c> rewritten as an ordinary scenario, with what only such a study has.</summary>
+/// <param name="Expansion">The scenario with the study replaced by the keys that it expands to.</param>
+/// <param name="Assumptions">What it assumes and its schedule, in paragraphs.</param>
 /// <param name="Notes">Where the expansion had to deviate from the study.</param>
 /// <param name="Activation">When the new rules are planned to take effect, in simulated time.</param>
 internal sealed record ExpandedStudy(
-    YamlMapping Scenario, IReadOnlyList<string> Details, IReadOnlyList<string> Notes, SimTime Activation)
+    YamlMapping Expansion, IReadOnlyList<string> Assumptions, IReadOnlyList<string> Notes, SimTime Activation)
 {
     /// <summary>The study's arms: one per generated set or grid cell, in order.</summary>
     public IReadOnlyList<Analysis.Result.StudyArm> Arms { get; init; } = [];
@@ -40,7 +40,7 @@ internal sealed record ExpandedStudy(
     /// <summary>Indices of the arms whose divergence can be estimated from operator schedules alone.</summary>
     public IReadOnlyList<int> EstimatedArms { get; init; } = [];
 
-    /// <summary>The study before expansion, for planning it again with other inputs.</summary>
+    /// <summary>The study before expansion, for planning it again with other inputs; null in model variants.</summary>
     public StudySource? Source { get; init; }
 
     /// <summary>The distinct shares of joining nodes in the arms.</summary>
@@ -51,6 +51,9 @@ internal sealed record ExpandedStudy(
 
     /// <summary>The strategies of a study that enumerates event <c>orderings</c>; otherwise empty.</summary>
     public IReadOnlyList<OrderingArm> OrderingArms { get; init; } = [];
+
+    /// <summary>The strata of the seeds; null without <c>rare-cause</c>.</summary>
+    public SeedStrata? Strata { get; init; }
 }
 
 /// <summary>What an <c>upgrade-study</c> was expanded from.</summary>

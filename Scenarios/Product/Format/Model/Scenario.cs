@@ -33,32 +33,13 @@ public sealed record Scenario
 
     internal NetworkSpec Network { get; init; } = null!;
 
-    /// <summary>The scenario's overrides of the profile's network and processing settings, as text.</summary>
-    internal IReadOnlyList<string> OverrideTexts { get; init; } = [];
-
     /// <summary>The values that a set inherits, as the keys of a set, without the <c>upgrade-study</c>.</summary>
     internal YamlMapping Inherited { get; init; } = Yaml.Mapping();
 
     /// <summary>The profile's sections, which describe the real network before the scenario scales it down.</summary>
     internal YamlMapping ProfileSections { get; init; } = Yaml.Mapping();
 
-    /// <summary>Notes on assumed values and ignored input.</summary>
-    internal IReadOnlyList<string> Notes { get; init; } = [];
-
-    /// <summary>
-    /// Warnings about input that may be misread, such as decimal commas. Commands show these even when they hide notes
-    /// that the user has already seen.
-    /// </summary>
-    internal IReadOnlyList<string> AmbiguityWarnings { get; init; } = [];
-
-    /// <summary>The notes on an <c>upgrade-study</c> that change what its answer means.</summary>
-    internal IReadOnlyList<Analysis.Result.PlanCaveat> Caveats { get; init; } = [];
-
-    /// <summary>Warnings about pasted flags that affect real nodes but are not simulated.</summary>
-    internal IReadOnlyList<string> IgnoredFlags { get; init; } = [];
-
-    /// <summary>The keys that the user wrote, and that take effect in no run.</summary>
-    internal Lazy<IReadOnlyList<Analysis.Result.IneffectiveKey>>? IdleKeys { get; init; }
+    internal ScenarioNotes Notes { get; init; } = new();
 
     /// <summary>What the planner expects the answer to be about.</summary>
     internal Lazy<Analysis.Result.AnswerSubject>? Subject { get; init; }
@@ -69,44 +50,22 @@ public sealed record Scenario
     /// <summary>The scenario as written, with a key for each pasted flag that is applied; null without any.</summary>
     internal YamlMapping? WithFlagKeys { get; init; }
 
-    /// <summary>Descriptions for reports, by set, arm or mechanism; null if none has one.</summary>
-    internal IReadOnlyDictionary<string, string>? Descriptions { get; init; }
-
-    /// <summary>Each set's value of each key in which the sets differ; null if there is no such key.</summary>
-    internal Lazy<IReadOnlyDictionary<string, IReadOnlyDictionary<string, string>>?>? DifferingValues { get; init; }
-
-    /// <summary>The <c>upgrade-study</c>'s assumptions and schedule, in paragraphs; empty without a study.</summary>
-    internal IReadOnlyList<string> StudyAssumptions { get; init; } = [];
-
-    /// <summary>Whether a study has fewer nodes than its profile in a role with quorums.</summary>
-    internal bool IsScaledDown { get; init; }
-
-    /// <summary>Whether the scenario has an <c>upgrade-study</c>, also if it is read from a stored plan.</summary>
-    internal bool IsStudy { get; init; }
-
-    /// <summary>The scenario's YAML after expanding its <c>upgrade-study</c>; null without one.</summary>
-    internal YamlMapping? Expansion { get; init; }
-
     /// <summary>This variant's conditions and assumptions, which rank below and above the scenario's keys.</summary>
     internal (IReadOnlyList<ModelVariant> Below, IReadOnlyList<ModelVariant> Above) VariantLayers { get; init; } =
         ([], []);
 
-    /// <summary>The strategies of a study that enumerates event <c>orderings</c>; otherwise empty.</summary>
-    internal IReadOnlyList<OrderingArm> OrderingArms { get; init; } = [];
+    /// <summary>What its <c>upgrade-study</c> was planned as; null without one.</summary>
+    internal ExpandedStudy? Study { get; init; }
 
-    /// <summary>The <c>upgrade-study</c>'s planned activation time; null without a study.</summary>
-    internal SimTime? StudyActivation { get; init; }
-
-    /// <summary>When the chain is expected to reach the study's activation height.</summary>
-    internal SimTime? ExpectedActivation { get; init; }
-
-    /// <summary>What converts the stalls of each set to real time; null unless a study was compressed.</summary>
-    internal IReadOnlyDictionary<string, RealClock>? Clocks { get; init; }
+    internal bool IsStudy => Study is not null;
 
     /// <summary>The study's arms (one per set and strategy), in set order; empty without a study.</summary>
-    internal IReadOnlyList<Analysis.Result.StudyArm> Arms { get; init; } = [];
+    internal IReadOnlyList<Analysis.Result.StudyArm> Arms => Study?.Arms ?? [];
 
     internal bool IsArmStudy => Arms.Count > 0;
+
+    /// <summary>Whether it is a study that enumerates event <c>orderings</c>.</summary>
+    internal bool HasOrderings => Study?.OrderingArms.Count > 0;
 
     /// <summary>
     /// The study that this scenario was printed from by <c>plan --expand</c>; null for none, or if its sets differ.
@@ -121,46 +80,19 @@ public sealed record Scenario
     internal bool HasStudyDefaults => ReportedArms is not [] && Limits is []
         && Criteria.PrimaryAsWritten.SequenceEqual(ExpandedFrom?.DefaultMetrics ?? []);
 
-    /// <summary>Whether the study's release changes consensus rules but no execution result.</summary>
-    internal bool ChangesOnlyRules { get; init; }
-
-    /// <summary>Whether a study's rollout has a phase or late operators, in any set or variant.</summary>
-    internal bool TestsLiveness { get; init; }
-
-    /// <summary>A study's default primary metrics without a runbook; null for the usual ones.</summary>
-    internal IReadOnlyList<string>? StudyDecides { get; init; }
-
-    /// <summary>Each arm's strategy and the options that decide which orders of upgrade events are safe.</summary>
-    internal IReadOnlyList<OrderingArm> ArmMechanisms { get; init; } = [];
-
-    /// <summary>Indices of the study arms whose divergence can be estimated from operator schedules alone.</summary>
-    internal IReadOnlyList<int> EstimatedArms { get; init; } = [];
-
-    /// <summary>
-    /// The <c>upgrade-study</c> before expansion, for replanning with other inputs. Null without a study, and in model
-    /// variants.
-    /// </summary>
-    internal StudySource? StudySource { get; init; }
-
-    /// <summary>The distinct shares of joining nodes in the study's arms.</summary>
-    internal IReadOnlyList<Analysis.Result.JoinerShare> Joiners { get; init; } = [];
-
     /// <summary>
     /// Whether the sets are compared with each other. False for the cells of a <c>map</c> or <c>grid</c>, and with
     /// <c>rare-cause</c>, whose seeds are not a random sample.
     /// </summary>
-    internal bool ComparesSets => Map is null && Strata is null && (Grid is null || IsArmStudy);
+    internal bool ComparesSets => Map is null && Study?.Strata is null && (Grid is null || IsArmStudy);
 
     /// <summary>What messages call this kind of scenario, if it does not compare its sets.</summary>
     internal string CellKind => this switch
     {
         { Map: not null } => "map",
-        { Strata: not null } => "study with a rare cause",
+        { Study.Strata: not null } => "study with a rare cause",
         _ => "grid",
     };
-
-    /// <summary>The strata of the seeds; null unless the study has <c>rare-cause</c>.</summary>
-    internal SeedStrata? Strata { get; init; }
 
     /// <summary>The compression of real time in the runs; null if uncompressed.</summary>
     internal TimeCompression? Compression { get; init; }
@@ -215,9 +147,6 @@ public sealed record Scenario
 
     /// <summary>The name in the file, without the variant suffix.</summary>
     internal string NameInFile => Origin.NameInFile;
-
-    /// <summary>The profile's fitted processing times.</summary>
-    internal IReadOnlyList<CalibrationInForce> Calibrations { get; init; } = [];
 
     /// <summary>The swept set that has the scenario's own values; null for none.</summary>
     internal Lazy<string?>? SetWithOwnValues { get; init; }
@@ -328,7 +257,7 @@ public sealed record Scenario
     internal Criteria Criteria
     {
         get => WithExpectedValues(IsArmStudy && field.Decides.Count == 0
-            ? field with { Decides = DefaultDecides(HasRunbook, StudyDecides) }
+            ? field with { Decides = DefaultDecides(HasRunbook, Study?.Decides) }
             : field);
         init;
     } = Criteria.Default;
@@ -377,7 +306,8 @@ public sealed record Scenario
     internal static IReadOnlyList<string> DefaultDecides(bool hasRunbook, IReadOnlyList<string>? studyDefaults) =>
         hasRunbook ? [WindowMetrics.Downtime.Name] : studyDefaults ?? WindowMetrics.Primary;
 
-    internal bool MeasuresLiveness => TestsLiveness || Sets.Any(set => (set.Upgrade ?? Upgrade)?.Late is not null)
+    internal bool MeasuresLiveness => Study is { TestsLiveness: true }
+        || Sets.Any(set => (set.Upgrade ?? Upgrade)?.Late is not null)
         || NamedMetrics.Any(WindowMetrics.LivenessMetrics.Contains);
 
     internal bool MeasuresDowntime => (IsArmStudy && HasRunbook) || NamedMetrics.Contains(WindowMetrics.Downtime);
@@ -385,7 +315,3 @@ public sealed record Scenario
     /// <summary>The <c>tune</c> parameter search; null for none.</summary>
     internal WrittenTune? Tune { get; init; }
 }
-
-/// <summary>A profile's fitted processing time, and whether a scenario overrides it.</summary>
-/// <param name="IsReplaced">Whether the scenario overrides the calibrated cost, so that the fit does not apply.</param>
-internal sealed record CalibrationInForce(ProfileCalibration Calibration, bool IsReplaced);

@@ -50,7 +50,7 @@ internal static class AssumedValues
             select (IsWritten: IsWrittenIn(runs), Value: value)).ToLookup(own => own.IsWritten, own => own.Value);
 
         // Orderings fix their network and its times, and refuse the keys that would change them.
-        if (scenario.OrderingArms.Count > 0) path = StudyPrefix + OrderingFormat.Key.Key;
+        if (scenario.HasOrderings) path = StudyPrefix + OrderingFormat.Key.Key;
         if (valuesByIsWritten.Contains(false))
         {
             string exception = sets.Any(IsWrittenIn) ? " unless varied" : "";

@@ -36,7 +36,7 @@ internal static class IneffectiveDifference
     /// <summary>The layers of a run's set and variants; null if they are unknown.</summary>
     private static (LayeredRun Run, KeyLayer[] Layers)? LayersOf(PlannedRun run)
     {
-        if (run.Scenario is not { Inputs: { } inputs, OrderingArms.Count: 0 } scenario) return null;
+        if (run.Scenario is not { Inputs: { } inputs, HasOrderings: false } scenario) return null;
         LayeredRun? layeredRun = LayeredRun.AllOf(scenario, KeyLayer.Of(inputs.Text))
             .FirstOrDefault(candidate => candidate.Set == run.Set.Name);
         if (layeredRun is null) return null;

@@ -37,7 +37,7 @@ internal sealed class LayeredRun(Scenario scenario, ParameterSet set,
         WrittenInputs inputs = scenario.Inputs!;
         KeyLayer[] shared = [scenarioLayer, .. VariantsOf(scenario), .. KeyLayer.OfSearchRanges(inputs.Text.Tune)];
         // The cells of orderings do not say which set they come from.
-        bool areSetsUnknown = scenario.OrderingArms.Count > 0;
+        bool areSetsUnknown = scenario.HasOrderings;
         Dictionary<WrittenSet, KeyLayer> layerBySet = new(ReferenceEqualityComparer.Instance);
         foreach (WrittenSet candidate in inputs.Sets) layerBySet.TryAdd(candidate, KeyLayer.Of(candidate));
         KeyLayer[][] gridLayers = CellsOf(inputs.Text.Grid);

@@ -44,7 +44,7 @@ internal static class SharedSchedule
         ScheduleTimesOf(scenario) == ScheduleTimesOf(other) && EpochsOf(scenario).SetEquals(EpochsOf(other));
 
     private static (SimTime?, RunLength, SimTime?, SimTime?, int?) ScheduleTimesOf(
-        Scenario study) => (study.StudyActivation,
+        Scenario study) => (study.Study?.Activation,
         study.Length, study.DivergenceWindow?.From, study.DivergenceWindow?.Until, study.Compression?.Factor);
 
     private static HashSet<(ulong, ulong?, ulong?, ulong?)> EpochsOf(Scenario study) =>

@@ -20,7 +20,7 @@ internal static class BehaviourRules
     {
         if (run.Spec.Upgrade is not { Strategy: HeightCoordinatedUpgrade } upgrade) yield break;
         // In an upgrade study early upgrades are requested explicitly, so they need no warning.
-        if (run.Scenario.Expansion is not null) yield break;
+        if (run.Scenario.IsStudy) yield break;
         SpecifiedChange.FromHeight[] changes = [.. RuleChangesOf(run).OfType<SpecifiedChange.FromHeight>()];
         IReadOnlyList<WrittenRollout> written = run.EffectiveScenario.Upgrade!.Rollouts;
         foreach ((WrittenRollout text, Rollout rollout) in written.Zip(upgrade.Rollouts))
@@ -113,7 +113,7 @@ internal static class BehaviourRules
     {
         if (run.Spec.Upgrade is not { Strategy: ProtocolVersionUpgrade } upgrade) yield break;
         // In an upgrade study the late stop is requested explicitly, so it needs no warning.
-        if (run.Scenario.Expansion is not null) yield break;
+        if (run.Scenario.IsStudy) yield break;
         Image[] imagesLeftRunning = [.. Enumerable.Range(0, run.Spec.Nodes.Count)
             .Where(node => ExecutesChunks(run.Spec.Nodes[node].Role) && !IsSureToUpgrade(node))
             .Select(upgrade.InitialImageOf).Distinct()];

@@ -105,7 +105,7 @@ internal static class ProtocolRules
     public static IEnumerable<Note> WarnOfRestartsInDkg(PlannedRun run)
     {
         // A study with a phase or late operators places its restarts on purpose, and measures the outcome.
-        if (run.Spec.Protocol is not { } protocol || run.Scenario.TestsLiveness) return [];
+        if (run.Spec.Protocol is not { } protocol || run.Scenario.Study is { TestsLiveness: true }) return [];
         for (int epoch = 0; epoch <= (int)run.Set.Timeline.FinishedEpochs; epoch++)
         {
             if (FindRestartsInDkg(run, protocol, epoch) is { } restarts) return [restarts];

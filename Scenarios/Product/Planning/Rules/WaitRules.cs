@@ -35,7 +35,7 @@ internal static class WaitRules
     {
         if (!scenario.IsArmStudy) return "remove 'compressed'";
         return "write 'time-compression: 1' (slow)"
-            + (scenario.StudySource?.Text.Study?.Compression is null ? $" or {shorterTimes}" : "");
+            + (scenario.Study?.Source?.Text.Study?.Compression is null ? $" or {shorterTimes}" : "");
     }
 
     /// <summary>Rejects a wait that compression shortens if the scenario has a runbook, whose steps take real time.

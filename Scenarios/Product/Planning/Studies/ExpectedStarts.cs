@@ -61,7 +61,7 @@ internal sealed class ExpectedStarts
         this.isForEstimate = isForEstimate;
         RunSpec spec = run.Spec;
         UpgradeSpec upgrade = spec.Upgrade!;
-        (announcement, Activation) = (AnnouncementOf(run), run.Scenario.ExpectedActivation!.Value);
+        (announcement, Activation) = (AnnouncementOf(run), run.Scenario.Study!.ExpectedActivation);
         (swapDelay, downtime) = (upgrade.Operators.SwapDelay, upgrade.Operators.DowntimeOf(Role.Execution));
         ulong[] keys = NodeSpec.Keys(spec.Nodes);
         joinerKeys = [.. keys.Where((_, node) => spec.Nodes[node].FirstEpoch > 0).Select(Mix64.Prepared)];

@@ -107,7 +107,7 @@ internal static class OrderingStrata
     {
         PlannedRun run =
             Plan.CreatePlannerForSet(scenario, scenario.Sets[index], checksInvariants: false)(scenario.Seeds[0]);
-        OrderingArm arm = scenario.ArmMechanisms[index];
+        OrderingArm arm = scenario.Study!.ArmMechanisms[index];
         string label = scenario.Arms[index].Label;
         if (!arm.Strategy.HasActivationPoint) return new Candidate(label, NoGain.NoActivation, Prediction: null);
         if (run.Spec.Upgrade!.Images.Any(image => image.Bugs.Count > 0))

@@ -41,7 +41,7 @@ internal sealed class ScheduleEstimator
         Upgrades.Image newImage = run.Spec.Upgrade!.Images[1];
         double affectedShare = newImage.Behaviours.Sum(entry => entry.Behaviour.SensitivityPerBillion) / 1e9;
         // Blocks per second, each with a system chunk. Offline leaders make the height lag behind the view.
-        double blocksPerSecond = PlannedLength.ViewAt(run.Scenario.StudyActivation!.Value, run.Set)
+        double blocksPerSecond = PlannedLength.ViewAt(run.Scenario.Study!.Activation, run.Set)
             / starts.Activation.TotalSeconds;
         hazard = -DeterministicMath.Log(Math.Max(1 - affectedShare, 1e-9)) * (blocksPerSecond
             + CollectionsPerSecond(run.Spec.Pipeline!));
@@ -85,7 +85,7 @@ internal sealed class ScheduleEstimator
     /// <param name="schedules">The sample size; null to sample until the precision is reached.</param>
     public static ScheduleEstimate? Estimate(Scenario scenario, int arm, int? schedules = null)
     {
-        if (scenario.Strata is not null || !scenario.EstimatedArms.Contains(arm)) return null;
+        if (scenario.Study is not { Strata: null } study || !study.EstimatedArms.Contains(arm)) return null;
         PlannedRun run =
             Plan.CreatePlannerForSet(scenario, scenario.Sets[arm], checksInvariants: false)(scenario.Seeds[0]);
         return IsSteady(run) ? new ScheduleEstimator(run).Sample(schedules) : null;

@@ -55,8 +55,11 @@ internal static class SeedScreening
         // The rare cause is either a restart or restore, or else an unsafe order of upgrade events.
         if (!cause.IsUnsafeOrderings) return ScreenForEvent(scenario, cause, fileSeeds, extraSeeds);
         (SeedStrata strata, ulong[] seeds) = OrderingStrata.Build(scenario, cause, fileSeeds);
-        return scenario with { Seeds = [.. seeds.Union(extraSeeds)], HasBareSeed = false, Strata = strata };
+        return WithStrata(scenario, strata, seeds.Union(extraSeeds));
     }
+
+    private static Scenario WithStrata(Scenario scenario, SeedStrata strata, IEnumerable<ulong> seeds) =>
+        scenario with { Seeds = [.. seeds], HasBareSeed = false, Study = scenario.Study! with { Strata = strata } };
 
     private static Scenario ScreenForEvent(
         Scenario scenario, WrittenRareCause cause, IReadOnlyList<ulong> fileSeeds, IReadOnlyList<ulong> extraSeeds)
@@ -88,12 +91,11 @@ internal static class SeedScreening
         string frequencyText = RareCauseText.Occurrence(cause.Event, cause.Role, probability);
         string rarityNote =
             $"{frequencyText}, which is not rare; without 'rare-cause' the study also reports rates by case and role";
-        return scenario with
+        SeedStrata strata = new(cause, probability, seeds.ToDictionary(entry => entry.Seed, seed => seed.Stratum));
+        ScenarioNotes notes = scenario.Notes;
+        return WithStrata(scenario, strata, seeds.Select(entry => entry.Seed).Union(extraSeeds)) with
         {
-            Seeds = [.. seeds.Select(entry => entry.Seed).Union(extraSeeds)],
-            HasBareSeed = false,
-            Strata = new SeedStrata(cause, probability, seeds.ToDictionary(entry => entry.Seed, seed => seed.Stratum)),
-            Notes = probability < CommonProbability ? scenario.Notes : [.. scenario.Notes, rarityNote],
+            Notes = probability < CommonProbability ? notes : notes with { Remarks = [.. notes.Remarks, rarityNote] },
         };
 
         // Whether a set has the same event rate as the screened one, and the event under the same seeds.
@@ -107,7 +109,7 @@ internal static class SeedScreening
     /// <summary>The lines that <c>plan</c> prints about the screening, if any.</summary>
     public static IEnumerable<string> DescribeScreening(Scenario scenario)
     {
-        if (scenario.Strata is not { Cause: var cause } strata) yield break;
+        if (scenario.Study?.Strata is not { Cause: var cause } strata) yield break;
         if (strata.Screening is { } screening)
         {
             foreach (string sentence in RareCauseText.Sentences(screening)) yield return sentence;

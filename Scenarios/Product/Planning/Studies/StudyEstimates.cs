@@ -23,7 +23,8 @@ internal sealed class StudyEstimates
     private StudyEstimates(Scenario scenario)
     {
         this.scenario = scenario;
-        All = [.. scenario.EstimatedArms.Take(MaxArms).Select(arm => ScheduleEstimator.Estimate(scenario, arm))
+        All = [.. (scenario.Study?.EstimatedArms ?? []).Take(MaxArms)
+            .Select(arm => ScheduleEstimator.Estimate(scenario, arm))
             .OfType<ScheduleEstimate>()];
     }
 
@@ -56,7 +57,7 @@ internal sealed class StudyEstimates
 
     private ScheduleEstimate WithInputEffects(ScheduleEstimate estimate)
     {
-        if (scenario.StudySource is not { } source) return estimate;
+        if (scenario.Study?.Source is not { } source) return estimate;
         return estimate with { Inputs = effectsBySet.GetOrAdd(estimate.Set, _ => EffectsOn(estimate, source)) };
     }
 

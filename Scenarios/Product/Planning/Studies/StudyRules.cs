@@ -17,7 +17,7 @@ internal static class StudyRules
     /// in views.</summary>
     public static void ValidateViewTime((WrittenScenario Text, ParameterSet Set) read)
     {
-        if (read.Text.Expanded is not { Scenario: var expandedKeys }) return;
+        if (read.Text.Expanded is not { Expansion: var expandedKeys }) return;
         const string Why = "'upgrade-study' places epochs and activation by the target view time";
         CruiseControlConfig cruise = read.Set.Parameters.CruiseControl;
         SourcePosition epochPosition = expandedKeys.Find(ModelFormat.Epoch.Key)!.At;

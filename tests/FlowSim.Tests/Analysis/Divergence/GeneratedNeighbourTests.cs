@@ -103,7 +103,7 @@ internal sealed class GeneratedNeighbourTests
     {
         PlannedRun run = Plan.Of(ScenarioFile.Of("s.yaml", text))[0];
         DivergenceWindow window = run.Scenario.DivergenceWindow!.ForRun(run.Spec);
-        return ((window.Until - run.Scenario.StudyActivation!.Value).TotalSeconds,
+        return ((window.Until - run.Scenario.Study!.Activation).TotalSeconds,
             window.LastHeight!.Value - SomeStudy.ActivationOf(run));
     }
 

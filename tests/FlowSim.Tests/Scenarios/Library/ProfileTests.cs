@@ -21,7 +21,7 @@ public sealed class ProfileTests
     {
         Scenario scenario = Load(profile).Scenarios[0];
         Assert.That(scenario.Profile, Is.EqualTo(profile));
-        CalibrationInForce calibration = scenario.Calibrations[0];
+        CalibrationInForce calibration = scenario.Notes.Calibrations[0];
         Assert.That(calibration.IsReplaced, Is.False);
         bool isJolteon = profile.Equals("jolteon-aws", StringComparison.Ordinal);
         string constant = isJolteon ? "validate" : "check-signature";
@@ -49,7 +49,7 @@ public sealed class ProfileTests
     {
         IEnumerable<string> worlds =
             Profile.BuiltIn.Where(name => name is not ("jolteon-aws" or "mainnet-2023" or "mainnet-2023-april"));
-        Assert.That(worlds.Select(name => Load(name).Scenarios[0].Calibrations[0].Calibration.Written)
+        Assert.That(worlds.Select(name => Load(name).Scenarios[0].Notes.Calibrations[0].Calibration.Written)
             .Distinct(StringComparer.Ordinal),
             Has.Exactly(1).Items);
     }

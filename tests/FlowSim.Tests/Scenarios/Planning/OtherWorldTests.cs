@@ -44,7 +44,7 @@ public sealed class OtherWorldTests
         Assert.That(both.Select(scenario => scenario.Name), Is.EqualTo(new[] { "tiny", "tiny@build=1ms" }));
         Assert.That(both[1].Processing, Is.EqualTo(
             both[0].Processing with { CheckSignature = Quantiles.Constant(1_000_000) }));
-        Assert.That(both[1].Calibrations[0].IsReplaced, "a fit says nothing there");
+        Assert.That(both[1].Notes.Calibrations[0].IsReplaced, "a fit says nothing there");
     }
 
     [Test]

@@ -48,7 +48,7 @@ public sealed class AdviceTests
         scenarios:
           - { name: s, question: q, profile: mainnet-2026, seeds: [1],
               upgrade-study: { strategies: [hcu], orderings: all, time-compression: auto } }
-        """).Scenarios.Single().OrderingArms, Has.Count.EqualTo(1));
+        """).Scenarios.Single().Study!.OrderingArms, Has.Count.EqualTo(1));
 
     [Test]
     public void None_in_a_set_overrides_the_scenario()

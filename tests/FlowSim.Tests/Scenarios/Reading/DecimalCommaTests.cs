@@ -33,7 +33,7 @@ public sealed class DecimalCommaTests
     [TestCase("sweep: { KP: [2,3,4] }", null)]
     [TestCase("conditions: [ { name: a, processing: { build: { uniform: [0,5ms] } } } ]", null)]
     public void A_list_is_ambiguous_if_it_is_also_valid_with_a_point(string line, string? meant) => Assert.That(
-        Written.Load($"{Written.Good}\n    {line}").Scenarios[0].Notes.Where(IsOnComma),
+        Written.Load($"{Written.Good}\n    {line}").Scenarios[0].Notes.Remarks.Where(IsOnComma),
         meant is null ? Is.Empty : Has.One.Contain($"write {meant};"));
 
     [TestCase("", "sweep: { chunks-affected: [1,5%, 3%] }", "write 1.5% for a decimal")]

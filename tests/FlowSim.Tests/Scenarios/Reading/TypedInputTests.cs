@@ -113,7 +113,7 @@ public sealed class TypedInputTests
     [TestCase("limits: [ { metric: finality-p50, max: 2.5 } ]", null)]
     [TestCase("sweep: { hotstuff-timeout-adjustment-factor: [2,3,4] }", null)]
     public void An_ambiguous_number_gets_a_note(string line, string? note) => Assert.That(
-        Written.Load($"{Written.Good}\n    {line}").Scenarios[0].Notes,
+        Written.Load($"{Written.Good}\n    {line}").Scenarios[0].Notes.Remarks,
         note is null ? Is.Empty : Has.One.Contains(note));
 
     [TestCase("[1,1, 1,3]", "1.1")]

@@ -113,7 +113,8 @@ public sealed class StoredNodeListTests
     /// <summary>The notes without their folder, except those on text that was not read.</summary>
     private static string[] Assumptions(ScenarioFile file) =>
     [
-        .. file.Scenarios[0].Notes.Where(note => !note.Contains("ignored columns") && !note.Contains("a comment"))
+        .. file.Scenarios[0].Notes.Remarks
+            .Where(note => !note.Contains("ignored columns") && !note.Contains("a comment"))
             .Select(note => note[note.IndexOf(": ", StringComparison.Ordinal)..]),
     ];
 }

@@ -17,7 +17,7 @@ public sealed class GossipScenarioTests
     {
         using Tiny tiny = With(written);
         Assert.That(First(tiny).Spec.Network.Gossip?.HopCost.Nanoseconds, Is.EqualTo(hopMs * 1_000_000));
-        Assert.That(First(tiny).Scenario.Notes, Is.Empty);
+        Assert.That(First(tiny).Scenario.Notes.Remarks, Is.Empty);
     }
 
     [Test]

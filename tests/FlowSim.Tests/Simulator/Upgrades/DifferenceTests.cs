@@ -136,7 +136,8 @@ public sealed class DifferenceTests
         Assert.That(runs.Select(run => run.Spec.Upgrade!.Images[1])
             .Select(image => (image.Behaviours.Single().Behaviour.Difference, image.Bugs.Single().Difference)),
             Is.All.EqualTo((Difference.Events, Difference.Register)));
-        Assert.That(runs[0].Scenario.StudyAssumptions, Has.One.Contains("difference = events (events only, same state)")
+        Assert.That(runs[0].Scenario.Study!.Assumptions,
+            Has.One.Contains("difference = events (events only, same state)")
             .And.One.Match(@"^A bug .*\(other registers"));
     }
 

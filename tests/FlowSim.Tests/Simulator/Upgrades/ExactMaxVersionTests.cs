@@ -75,7 +75,7 @@ public sealed class ExactMaxVersionTests
             scenarios:
               - { name: s, question: Why?, profile: mainnet-2026, seeds: [1], upgrade-study: {
                   strategies: [hcu], orderings: all, change: { release: patch }, max-version: {{cap}} } }
-            """).Scenarios[0].OrderingArms.Single();
+            """).Scenarios[0].Study!.OrderingArms.Single();
         Ordering early = new(Role.Execution, OrderingEvent.Upgrade, UpgradePeriod.BeforeActivation, true,
             UpgradePeriod.BeforeActivation);
         Assert.That(OrderingOutcomes.SimulateOutcome(arm, early),

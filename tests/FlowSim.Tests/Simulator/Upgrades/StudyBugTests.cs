@@ -94,7 +94,7 @@ public sealed class StudyBugTests
     {
         Scenario planned = Runs(Study(bug, "[1]", TwoDays))[0].Scenario;
         Assert.That(planned.Compression?.Factor ?? 1, Is.EqualTo(factor));
-        Assert.That(planned.StudyAssumptions, Has.Some.Contain(why));
+        Assert.That(planned.Study!.Assumptions, Has.Some.Contain(why));
         Assert.That(() => Runs(Study(bug, "[1]", $"{TwoDays}, time-compression: {factor + 1}")),
             Throws.TypeOf<ScenarioException>().With.Message.Contain(why).And.Message.Contain($"at most {factor},"));
     }
@@ -197,7 +197,7 @@ public sealed class StudyBugTests
         "once a process has run for 100 blocks, in both images (verifiers do not share it)")]
     [TestCase("chunks-affected: 1%, share: 0.4", "with a 40% chance per node and chunk")]
     public void The_answer_states_the_bug(string bug, string expected) =>
-        Assert.That(Runs(Study(bug, "[1]", "rollout: { over: 1m }"))[0].Scenario.StudyAssumptions,
+        Assert.That(Runs(Study(bug, "[1]", "rollout: { over: 1m }"))[0].Scenario.Study!.Assumptions,
             Has.One.Contains(expected));
 
     [TestCase("memory: 20", "add 'when: cold' or 'when: warm'")]

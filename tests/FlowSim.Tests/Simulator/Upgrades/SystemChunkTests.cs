@@ -37,7 +37,7 @@ public sealed class SystemChunkTests
     {
         PlannedRun run = Runs($"{Study}, restores: {{}}")[0];
         Assert.That(StructuralZeros.Find([run.Spec], Role.Execution, null, null), Is.Null);
-        Assert.That(run.Scenario.EstimatedArms, Is.Empty);
+        Assert.That(run.Scenario.Study!.EstimatedArms, Is.Empty);
     }
 
     [Test]

@@ -215,7 +215,7 @@ public sealed class OverrideTests
     {
         var file = ScenarioFile.Of("s.yaml",
             Study(QuickRestores, $"sets: [ {{ name: a }}, {{ name: b, upgrade-study: {{ {set} }} }} ]"));
-        StudySource source = file.Scenarios[0].StudySource!;
+        StudySource source = file.Scenarios[0].Study?.Source!;
         IReadOnlyList<ModelVariant> variants = StudyInputs.Select(source.Text, source.Profile, file.Files)
             .Single(assumption => name == assumption.Name.Text).Instead;
         Assert.That(string.Join(' ', variants.Select(variant => variant.Name.Text)), Is.EqualTo(levels));

@@ -29,7 +29,7 @@ public sealed class SetDescriptionTests
     public void A_study_keeps_its_runs(string study, string others, string arm)
     {
         ScenarioFile described = Load(", description: 'so, far'");
-        Assert.That(described.Scenarios[0].Descriptions![arm], Is.EqualTo("so, far"));
+        Assert.That(described.Scenarios[0].Notes.Descriptions![arm], Is.EqualTo("so, far"));
         Assert.That(Plan.Of(described)[0].Id, Is.EqualTo(Plan.Of(Load(""))[0].Id));
         Assert.That(() => Load(", description: so, far"), Throws.Exception.Message.Contains("put the text in quotes"));
 

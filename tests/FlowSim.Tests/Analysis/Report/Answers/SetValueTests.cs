@@ -45,7 +45,7 @@ public sealed class SetValueTests
     public void A_view_time_that_follows_from_the_profile_is_given_as_a_time()
     {
         string text = ThreeSets.Replace("epoch: { views: 1000, target-view-time: 800ms }", "");
-        Assert.That(ScenarioFile.Of("s.yaml", text).Scenarios[0].DifferingValues!.Value!["today"],
+        Assert.That(ScenarioFile.Of("s.yaml", text).Scenarios[0].Notes.DifferingValues!.Value!["today"],
             Does.ContainKey("epoch.target-view-time").WithValue("800ms"));
     }
 
@@ -59,7 +59,7 @@ public sealed class SetValueTests
     {
         Scenario scenario = SomeStudy.Runs("strategies: hcu, change: { chunks-affected: 2% }",
             $"sets: [ {{ name: a }}, {{ name: b, upgrade-study: {{ {keys} }} }} ]")[0].Scenario;
-        Assert.That(scenario.DifferingValues!.Value!.Values.Select(set => set.Single()),
+        Assert.That(scenario.Notes.DifferingValues!.Value!.Values.Select(set => set.Single()),
             Is.EqualTo(((string[])[usual, own]).Select(value => KeyValuePair.Create($"upgrade-study.{path}", value))));
     }
 }

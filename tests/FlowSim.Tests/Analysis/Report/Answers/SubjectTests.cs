@@ -86,7 +86,7 @@ public sealed class SubjectTests
     public void A_bug_is_described_once_with_its_effect(string bug, string sets, string words)
     {
         string keys = $"{ByVersion}change: {{ bug: {{ chunks-affected: 1%, {bug} }} }}\n  {Short}{sets}";
-        Assert.That(ScenarioFile.Of("s.yaml", File(keys, 1)).Scenarios[0].StudyAssumptions,
+        Assert.That(ScenarioFile.Of("s.yaml", File(keys, 1)).Scenarios[0].Study!.Assumptions,
             Has.One.Contains($"A bug {words}"));
     }
 

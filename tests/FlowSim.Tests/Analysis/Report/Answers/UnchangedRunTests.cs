@@ -130,7 +130,7 @@ public sealed class UnchangedRunTests
     public void A_set_that_is_named_after_its_key_does_not_hide_the_reason() => Assert.That(
         SomeStudy.Runs("strategies: hcu, rollout: { roles: execution-and-verification }",
             "sets: [ { name: a }, { name: never, upgrade-study: { rollout: { never: 90% } } } ]")[0]
-            .Scenario.IdleKeys!.Value.Select(key => key.Path), Has.Member("upgrade-study.rollout.never"));
+            .Scenario.Notes.IdleKeys!.Value.Select(key => key.Path), Has.Member("upgrade-study.rollout.never"));
 
     [Test]
     public void Equal_inputs_that_a_draw_gave_can_differ_in_other_seeds()

@@ -8,7 +8,7 @@ public sealed class CommentedCellTests
     {
         Scenario scenario = Load("Pool # east");
         Assert.That(scenario.Nodes.Select(node => node.Operator), Is.EqualTo(["Pool # east", "Pool # west", "B", "C"]));
-        Assert.That(scenario.Notes, Has.None.Contain("read as a comment"));
+        Assert.That(scenario.Notes.Remarks, Has.None.Contain("read as a comment"));
     }
 
     [Test]
@@ -16,7 +16,7 @@ public sealed class CommentedCellTests
     {
         Scenario scenario = Load("Pool");
         Assert.That(scenario.Nodes.Select(node => node.Operator), Is.EqualTo(["Pool", "Pool", "B", "C"]));
-        Assert.That(scenario.Notes, Has.One.Contain("'Pool # east' (line 2), 'Pool # west' (line 3)"));
+        Assert.That(scenario.Notes.Remarks, Has.One.Contain("'Pool # east' (line 2), 'Pool # west' (line 3)"));
     }
 
     private static Scenario Load(string crashed)

@@ -95,7 +95,7 @@ public sealed class PastedFlagsTests
     public void A_flag_that_cannot_apply_gets_a_warning_and_changes_nothing(string keys, string flags, string warning)
     {
         PlannedRun run = Runs($"{keys}, parameters: {{ flags: {flags} }}")[0];
-        Assert.That(run.Scenario.Notes, Has.One.Contain(warning));
+        Assert.That(run.Scenario.Notes.Remarks, Has.One.Contain(warning));
         Assert.That(run.Id, Is.EqualTo(Runs(keys)[0].Id));
     }
 
@@ -106,7 +106,7 @@ public sealed class PastedFlagsTests
         IReadOnlyList<PlannedRun> runs = Runs($"{keys}, sweep: {{ pipeline.switches.chunk-alpha: [1, 3, 4] }}, "
             + "parameters: { flags: --required-construction-seal-approvals=2 }");
         Assert.That(runs.Select(run => run.Spec.Pipeline!.Sealing.RequiredApprovals), Is.EqualTo([1, 2, 2]));
-        Assert.That(runs[0].Scenario.IgnoredFlags, Has.One.Contain("is not applied to chunk-alpha=1: "));
+        Assert.That(runs[0].Scenario.Notes.IgnoredFlags, Has.One.Contain("is not applied to chunk-alpha=1: "));
     }
 
     [Test, Long]
@@ -125,7 +125,7 @@ public sealed class PastedFlagsTests
         const string Keys = $"{Plain}, pipeline: {{ switches: {{ chunk-request-interval: 2s }} }}";
         PlannedRun run =
             Runs($"{Keys}, parameters: {{ flags: --chunk-request-interval=2000ms --sync-max-size=64 }}")[0];
-        Assert.That(run.Scenario.Notes, Is.EqualTo(Runs(Keys)[0].Scenario.Notes));
+        Assert.That(run.Scenario.Notes.Remarks, Is.EqualTo(Runs(Keys)[0].Scenario.Notes.Remarks));
         Assert.That(run.Id, Is.EqualTo(Runs(Keys)[0].Id));
     }
 

@@ -237,7 +237,7 @@ public sealed class ReplayLogTests
     {
         using Written files = new Written().With("r.log", Sample).With("s.yaml", Study(change, keys));
         Assert.That(Ids(files.Load()), Is.EqualTo(Ids(Study($"chunks-affected: {share}, system-chunk: true"))));
-        Assert.That(files.Load().Scenarios[0].StudyAssumptions, Has.One.Contains("3 of 3 system chunks"));
+        Assert.That(files.Load().Scenarios[0].Study!.Assumptions, Has.One.Contains("3 of 3 system chunks"));
     }
 
     [Test]

@@ -38,7 +38,7 @@ public sealed class SnapshotStateTests
             Is.EqualTo((40UL, 600UL, 150UL, 30UL)));
         Assert.That((run.Spec.Epochs[1].Views, run.Spec.Epochs[1].TargetDurationSeconds), Is.EqualTo((400UL, 200UL)));
         Assert.That((run.Spec.Nodes.Count, run.Spec.Pipeline!.Clusters.Count), Is.EqualTo((11, 1)));
-        Assert.That(run.Scenario.Notes, Has.One.Contains("conflicts with profile testnet-2026")
+        Assert.That(run.Scenario.Notes.Remarks, Has.One.Contains("conflicts with profile testnet-2026")
             .And.One.Contains("safety threshold 40 vs 1,000 views"));
     }
 
@@ -52,7 +52,8 @@ public sealed class SnapshotStateTests
         }, "protocol: { safety-threshold: 500 }");
         PlannedRun run = Plan.Of(files.Load())[0];
         Assert.That(run.Spec.Protocol!.SafetyThreshold, Is.EqualTo(500));
-        Assert.That(run.Scenario.Notes, Has.One.EndsWith("override the snapshot's: safety threshold 500 vs 1,000 views")
+        Assert.That(run.Scenario.Notes.Remarks,
+            Has.One.EndsWith("override the snapshot's: safety threshold 500 vs 1,000 views")
             .And.One.Match("assumed.*extension length 100,000 views.*3 verification nodes"));
     }
 

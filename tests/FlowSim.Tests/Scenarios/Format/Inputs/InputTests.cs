@@ -36,7 +36,7 @@ public sealed class InputTests
     [TestCase("outdated: { execution: 1 }", false)]
     [TestCase("recovery: {}", false)]
     public void A_key_declares_which_values_prevent_an_estimate(string keys, bool isEstimated) => Assert.That(
-        FileOf($"upgrade-study: {{ strategies: [hcu], {keys} }}").Scenarios[0].EstimatedArms.Any(),
+        FileOf($"upgrade-study: {{ strategies: [hcu], {keys} }}").Scenarios[0].Study!.EstimatedArms.Any(),
         Is.EqualTo(isEstimated));
 
     [Test]

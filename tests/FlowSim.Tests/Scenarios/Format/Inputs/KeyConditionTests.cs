@@ -55,7 +55,7 @@ public sealed class KeyConditionTests
     }
 
     internal static IReadOnlyList<IneffectiveKey> IdleIn(string text) =>
-        In(text, file => file.Scenarios[0].IdleKeys!.Value);
+        In(text, file => file.Scenarios[0].Notes.IdleKeys!.Value);
 
     private static T In<T>(string text, Func<ScenarioFile, T> work)
     {

@@ -67,5 +67,5 @@ public sealed class ExtraRttTests
     [Test]
     public void A_region_without_nodes_has_no_effect() => Assert.That(
         Written.Load(Text.Replace("us-east-1: 10ms", "af-south-1: 10ms", StringComparison.Ordinal)).Scenarios[0]
-            .IdleKeys!.Value.Single().Path, Is.EqualTo("network.extra-rtt.af-south-1"));
+            .Notes.IdleKeys!.Value.Single().Path, Is.EqualTo("network.extra-rtt.af-south-1"));
 }

@@ -40,7 +40,7 @@ public sealed class FlowGoDefaultTests
         PlannedRun study = PlanStudy(profile, "strategies: hcu, restarts: {}, joiners: {}", keys)[0];
 
         string listed =
-            study.Scenario.StudyAssumptions.Single(text => text.StartsWith("Defaults", StringComparison.Ordinal));
+            study.Scenario.Study!.Assumptions.Single(text => text.StartsWith("Defaults", StringComparison.Ordinal));
         Assert.That(listed.Split(": ")[1].Split(", ").Select(entry => entry.Split(' ')[0]), Is.SubsetOf(Waits));
         if (!hasPipeline) return;
 
@@ -103,13 +103,13 @@ public sealed class FlowGoDefaultTests
         PlannedRun run = PlanStudy("mainnet-2025", "strategies: rolling", Tiny)[0];
         Rollout executors = run.Spec.Upgrade!.Rollouts.Single(rollout => HasExecutors(rollout, run.Spec));
         Assert.That(executors.WaitsForCatchUp, Is.True);
-        Assert.That((run.Scenario.StudyActivation!.Value - executors.From).TotalSeconds, Is.GreaterThan(3 * 610));
+        Assert.That((run.Scenario.Study!.Activation - executors.From).TotalSeconds, Is.GreaterThan(3 * 610));
     }
 
     [Test]
     public void Under_hcu_no_wave_waits_for_execution_nodes_to_load() => Assert.That(
         PlanStudy("mainnet-2025", "strategies: hcu, rollout: { max-offline: 25% }", Tiny)[0].Scenario
-            .StudyActivation!.Value.TotalSeconds,
+            .Study!.Activation.TotalSeconds,
         Is.LessThan(300));
 
     [TestCase("max-offline: 34%")]
@@ -121,7 +121,7 @@ public sealed class FlowGoDefaultTests
         PlannedRun run = PlanStudy("mainnet-2025", $"{study} }}", Tiny)[0];
         Assert.That(run.Spec.Upgrade!.Rollouts.Single(rollout => HasExecutors(rollout, run.Spec)).WaitsForCatchUp,
             Is.True);
-        Assert.That(run.Scenario.StudyAssumptions, Has.Some.Contain("instead of 'over'"));
+        Assert.That(run.Scenario.Study!.Assumptions, Has.Some.Contain("instead of 'over'"));
         Assert.That(() => PlanStudy("mainnet-2025", $"{study}, wait-for: caught-up }}", Tiny),
             Throws.TypeOf<ScenarioException>().With.Message.Contain("2m is too short"));
     }
@@ -196,7 +196,7 @@ public sealed class FlowGoDefaultTests
     {
         Scenario study = Hcu($"restores: {{ {restores} }}").Scenario;
         int factor = study.Compression?.Factor ?? 1;
-        SimTime activation = study.StudyActivation!.Value;
+        SimTime activation = study.Study!.Activation;
         Assert.That(factor > 1, Is.EqualTo(isCompressed));
         Assert.That(activation.TotalSeconds * factor, Is.GreaterThan(seconds));
         Assert.That((study.DivergenceWindow!.Until - activation).TotalSeconds * factor, Is.GreaterThan(seconds));
@@ -223,7 +223,7 @@ public sealed class FlowGoDefaultTests
     {
         Assert.That(Hcu($"observe: 5m, {Outage} }}").End, Is.EqualTo(Hcu("observe: 5m").End));
         PlannedRun run = Hcu($"observe: 90s, {Outage.Replace("2m", "40m")} }}");
-        Assert.That((run.End - run.Scenario.StudyActivation!.Value).TotalSeconds, Is.GreaterThan(600));
+        Assert.That((run.End - run.Scenario.Study!.Activation).TotalSeconds, Is.GreaterThan(600));
     }
 
     private static bool HasExecutors(Rollout rollout, RunSpec spec) =>

@@ -19,7 +19,7 @@ public sealed class IndependentSetsTests
         PlannedRun beside =
             Runs(Study, $"sets: [{{ name: mine }}, {{ name: other, upgrade-study: {{ {other} }} }}]")[0];
         OperatorSpec operators = beside.Spec.Upgrade!.Operators;
-        SimDuration extraLead = beside.Scenario.StudyActivation!.Value - alone.Scenario.StudyActivation!.Value;
+        SimDuration extraLead = beside.Scenario.Study!.Activation - alone.Scenario.Study!.Activation;
 
         Assert.That(extraLead.TotalSeconds, Is.GreaterThan(200));
         Assert.That(alone.Spec.Upgrade!.Operators.Restores!.During.From, Is.EqualTo(SimTime.Zero));

@@ -42,7 +42,7 @@ public sealed class LargeOperatorTests
         PlannedRun big = Runs(text)[1];
         Assert.That(big.Spec.Upgrade!.Late!.Nodes.Members.ToArray().Select(node => big.Spec.Nodes[node].Operator),
             Is.EqualTo(Enumerable.Repeat("big", 4)));
-        Assert.That(FlowText.Format(big.Scenario.Expansion!), Does.Contain($"late: {{ {Big}, by: "));
+        Assert.That(FlowText.Format(big.Scenario.Study!.Expansion), Does.Contain($"late: {{ {Big}, by: "));
     }
 
     [TestCase($"{Big}, share: 10%", "mutually exclusive")]

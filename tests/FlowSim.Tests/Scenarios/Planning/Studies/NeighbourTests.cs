@@ -17,7 +17,7 @@ public sealed class NeighbourTests
     {
         PlannedRun run = Runs($"strategies: hcu, rollout: {{ over: {over} }}, time-compression: {factor}, "
             + "observe: 10m, joiners: { before: 3h }", sets)[0];
-        double activation = run.Scenario.StudyActivation!.Value.TotalSeconds;
+        double activation = run.Scenario.Study!.Activation.TotalSeconds;
         DivergenceWindow window = run.Scenario.DivergenceWindow!;
 
         Assert.That(window.Until.TotalSeconds - activation, Is.EqualTo(600 / factor).Within(1));
@@ -29,7 +29,7 @@ public sealed class NeighbourTests
     [TestCase("", Beside, "15.3 min")]
     [TestCase(", observe: 5m", Beside, "5.3 min")]
     public void The_assumptions_give_the_time_after_the_rollout(string keys, string sets, string time) => Assert.That(
-        Runs($"strategies: rolling{keys}", sets)[0].Scenario.StudyAssumptions,
+        Runs($"strategies: rolling{keys}", sets)[0].Scenario.Study!.Assumptions,
         Has.Member($"The observation ends {time} after the rollout."));
 
     [Test]

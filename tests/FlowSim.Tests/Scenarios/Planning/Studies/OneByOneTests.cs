@@ -37,7 +37,7 @@ public sealed class OneByOneTests
         double[] times = UpgradeTimes(new RunbookWorld(run), Role.Execution);
 
         Assert.That(Gaps(times), Has.Exactly(3).Items.And.All.GreaterThan(10 + 80 + 40));
-        Assert.That(times[^1] + Gaps(times).Max(), Is.LessThan(run.Scenario.StudyActivation!.Value.TotalSeconds));
+        Assert.That(times[^1] + Gaps(times).Max(), Is.LessThan(run.Scenario.Study!.Activation.TotalSeconds));
     }
 
     /// <summary>With a loading time, a diverged node exits before it ever catches up.</summary>
@@ -103,7 +103,7 @@ public sealed class OneByOneTests
         double end = execution.From.TotalSeconds + 4 * ((10 + loading) * 8 / 7 + soaking);
 
         Assert.That(runs[0].Scenario.Compression is not null, Is.EqualTo(isCompressed));
-        Assert.That(end, Is.LessThan(runs[0].Scenario.StudyActivation!.Value.TotalSeconds));
+        Assert.That(end, Is.LessThan(runs[0].Scenario.Study!.Activation.TotalSeconds));
         Assert.That(runs[1].Spec.Stop, Is.EqualTo(spec.Stop));
     }
 

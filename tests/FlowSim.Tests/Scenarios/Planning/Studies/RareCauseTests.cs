@@ -47,7 +47,7 @@ public sealed class RareCauseTests
         const int Seeds = 100_000;
         PlannedRun run = Runs("rollout: { across: epoch-switchover }, restarts: { every: 5h }, joiners: {}, "
             + $"restores: {{ every: 2h }}, rare-cause: {{ event: {cause}, role: {role} }}")[0];
-        SeedStrata strata = run.Scenario.Strata!;
+        SeedStrata strata = run.Scenario.Study!.Strata!;
         Window period = new(run.Scenario.DivergenceWindow!.From, run.Scenario.DivergenceWindow.LatestCountedStart);
         EventScreen screen = (cause is "restore" ? EventScreen.OfRestores(run.Spec, strata.Cause.Role, period)
             : EventScreen.OfCrashes(run.Spec, strata.Cause.Role, period))!;
@@ -68,7 +68,7 @@ public sealed class RareCauseTests
         Assert.That(runs, Has.Count.EqualTo(5));
         foreach (PlannedRun run in runs)
         {
-            SeedStrata strata = run.Scenario.Strata!;
+            SeedStrata strata = run.Scenario.Study!.Strata!;
             RunObserver metrics = new(run.Key, run.Spec, run.Scenario.WarmupViews);
             bool hasCause = metrics.Measure(Simulation.Run(run.Spec, [metrics])).Divergence!.Cases
                 .Any(nodeCase => (nodeCase.Kind, nodeCase.Role) == (strata.Cause.Event, strata.Cause.Role));
@@ -129,7 +129,8 @@ public sealed class RareCauseTests
         Scenario scenario = Runs("rollout: { waves: 1, over: 4h }, restores: { every: 8000h, backup-age: 4h }, "
             + $"time-compression: {factor}, rare-cause: {{ event: restore }}", "divergence-window: 2h..12h")[0]
             .Scenario;
-        Assert.That(scenario.Strata!.Probability, Is.EqualTo(1 - Math.Exp(-4 * 10d / 8000)).Within(0.01).Percent);
+        Assert.That(scenario.Study!.Strata!.Probability,
+            Is.EqualTo(1 - Math.Exp(-4 * 10d / 8000)).Within(0.01).Percent);
     }
 
     [Test]

@@ -56,7 +56,7 @@ public sealed class ScheduleEstimateTests
         PlannedRun run = Runs("strategies: hcu, rollout: { over: 2d, across: epoch-switchover }, "
             + "restores: { every: 30d, backup-age: 1d }, joiners: { share: 5% }", Seven)[0];
         Assert.That(run.Spec.Epochs[0].Views, Is.GreaterThan(run.Spec.Epochs[1].Views));
-        SimDuration late = PlannedWindow.JoinPeriod(2, run).From - run.Scenario.StudyActivation!.Value;
+        SimDuration late = PlannedWindow.JoinPeriod(2, run).From - run.Scenario.Study!.Activation;
         Assert.That(late.TotalSeconds * run.Scenario.Compression!.Factor / 86_400, Is.EqualTo(0.4).Within(0.01),
             "a fifth of the rollout after activation");
     }

@@ -49,7 +49,7 @@ internal static class SomeStudy
     /// <summary>The warnings and notes on a plan, except that flow-go lacks a strategy.</summary>
     public static string[] Warnings(IEnumerable<PlannedRun> runs) =>
     [
-        .. IneffectiveKeyText.Sentences(runs.First().Scenario.IdleKeys!.Value),
+        .. IneffectiveKeyText.Sentences(runs.First().Scenario.Notes.IdleKeys!.Value),
         .. PlanNotes.Describe(runs).Where(note => !note.Contains("implemented in flow-go")),
     ];
 
@@ -77,7 +77,7 @@ internal static class SomeStudy
     public static ulong ActivationOf(PlannedRun run) =>
         run.EffectiveScenario.Protocol!.Governance.Max(act => act.NewSoftwareFrom)
         ?? run.Spec.Upgrade!.Images[1].Behaviours.Max(behaviour => behaviour.FromHeight)?.Value
-        ?? PlannedLength.ViewAt(run.Scenario.StudyActivation!.Value, run.Set);
+        ?? PlannedLength.ViewAt(run.Scenario.Study!.Activation, run.Set);
 
     private static bool IsInWaves(Rollout rollout) => rollout.NotBefore is null;
 }

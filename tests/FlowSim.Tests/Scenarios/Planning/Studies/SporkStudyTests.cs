@@ -15,7 +15,7 @@ public sealed class SporkStudyTests
         PlannedRun run = Runs("strategies: [hcu, spork, rolling]")[1];
         SporkPlan spork = run.Spec.Upgrade!.Strategy.Spork!;
 
-        Assert.That((spork.At - run.Scenario.StudyActivation!.Value).TotalSeconds, Is.InRange(0, 1));
+        Assert.That((spork.At - run.Scenario.Study!.Activation).TotalSeconds, Is.InRange(0, 1));
         Assert.That(spork.Preparation.TotalSeconds, Is.EqualTo(150 * 60));
         Assert.That(run.Spec.Upgrade.Rollouts, Is.Empty);
         Assert.That(AssumedValues.Sentences([run]), Has.Some.Contains("root is ready after 150 min"));

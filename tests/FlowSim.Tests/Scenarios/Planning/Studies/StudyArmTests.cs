@@ -66,7 +66,7 @@ public sealed class StudyArmTests
         var file = ScenarioFile.Of("s.yaml", Text(Base, sets));
         IReadOnlyList<PlannedRun> runs = Plan.Of(file);
         DivergenceWindow window = runs[0].Scenario.DivergenceWindow!;
-        SimTime activation = runs[0].Scenario.StudyActivation!.Value;
+        SimTime activation = runs[0].Scenario.Study!.Activation;
         Assert.That(runs.Select(run => (ActivationOf(run), run.Spec.Stop.Time, run.Spec.Stop.Awaited)).Distinct(),
             Has.Exactly(1).Items);
         Assert.That(runs.Select(run => (run.Spec.Protocol!.FirstStakingViews, run.Spec.Protocol.DkgPhaseViews,
@@ -162,7 +162,7 @@ public sealed class StudyArmTests
     {
         PlannedRun run = Runs($"strategies: [protocol-version], change: {{ bug: {bug} }}, rollout: {{ canary: 1 }}",
             LightLoad)[0];
-        SimTime end = run.Scenario.StudyActivation!.Value - SimDuration.FromSeconds(10);
+        SimTime end = run.Scenario.Study!.Activation - SimDuration.FromSeconds(10);
         RunSpec spec = run.Spec with { Stop = run.Spec.Stop with { FixedEnd = end } };
         RunObserver observer = new(run.Key, spec, 0);
         StrategyWorld.Run(spec, observer);
@@ -183,7 +183,7 @@ public sealed class StudyArmTests
         foreach (string name in (string[])["hcu", "hcu+all+0.01"])
             Assert.That(new Selection(null, name, 1).Filter(runs).Single().Set.Name, Is.EqualTo("hcu+all+0.01"));
         Assert.That(file.Scenarios[1].DivergenceWindow, Is.EqualTo(scenario.DivergenceWindow));
-        Assert.That(scenario.DivergenceWindow!.Until - scenario.StudyActivation!.Value,
+        Assert.That(scenario.DivergenceWindow!.Until - scenario.Study!.Activation,
             Is.GreaterThan(Runs("")[0].Scenario.DivergenceWindow!.Until - SimTime.Zero - SimDuration.FromSeconds(120)));
         Assert.That(Plan.Of(ScenarioFile.Of("e.yaml", ExpandedFile.TextOf(file, file.Scenarios)).WithSeeds(2))
             .Select(run => run.InputHash), Is.EqualTo(runs.Select(run => run.InputHash)));
@@ -194,7 +194,7 @@ public sealed class StudyArmTests
     {
         IReadOnlyList<PlannedRun> runs = Runs(Base, Sets("restarts: none", "max-version: true"),
             "sweep: { chunks-affected: [0.02%, 0.01%] }");
-        Assert.That(runs[0].Scenario.StudyAssumptions, Has.One.Contains("times of set 's0+chunks-affected=0.01%'")
+        Assert.That(runs[0].Scenario.Study!.Assumptions, Has.One.Contains("times of set 's0+chunks-affected=0.01%'")
             .And.One.Contains("With max-version"));
         using StringWriter plan = new();
         PlanText.Write(plan, runs);

@@ -11,7 +11,7 @@ public sealed class StudyAssumptionTests
     [TestCase("rollout: { staged: 3m }", "is staged on all disks ahead of time, by 3 min")]
     [TestCase("strategies: rolling, rollout: { staged: 3m }", "is staged on all disks ahead of time, by 3 min")]
     public void A_study_says_when_the_new_image_reaches_the_disk(string study, string words) =>
-        Assert.That(Runs(study)[0].Scenario.StudyAssumptions, Has.Some.Contain(words));
+        Assert.That(Runs(study)[0].Scenario.Study!.Assumptions, Has.Some.Contain(words));
 
     [TestCase("mainnet-2025", ", execution: 6, verification: 5",
         "Rates hold only for 6 execution and 5 verification nodes (3 verifiers per chunk); mainnet-2025 has 7 and 84.")]
@@ -23,7 +23,7 @@ public sealed class StudyAssumptionTests
         + "the 7 and the 19 are assumptions.")]
     public void A_study_says_for_which_node_counts_its_rates_hold(string profile, string counts, string sentence) =>
         Assert.That(ScenarioFile.Of("s.yaml", Text("", $"nodes: {{ consensus: 8, collection: 2, access: 2{counts} }}")
-            .Replace("mainnet-2025", profile)).Scenarios[0].StudyAssumptions,
+            .Replace("mainnet-2025", profile)).Scenarios[0].Study!.Assumptions,
             Has.Member(sentence));
 
     [TestCase("nodes: { consensus: 8, collection: 2, access: 2 }",
@@ -32,7 +32,7 @@ public sealed class StudyAssumptionTests
     [TestCase("nodes: { consensus: 100, execution: 5 }", null)]
     public void A_reduced_study_says_so(string nodes, string? counts) => Assert.That(
         ScenarioFile.Of("s.yaml", Text("", nodes).Replace("mainnet-2025", "mainnet-2026"))
-            .Scenarios[0].StudyAssumptions
+            .Scenarios[0].Study!.Assumptions
             .SingleOrDefault(line => line.StartsWith("Reduced", StringComparison.Ordinal)),
         counts is null ? Is.Null : Does.StartWith($"Reduced network: {counts} nodes."));
 
@@ -47,7 +47,7 @@ public sealed class StudyAssumptionTests
         foreach (string sets in (string[])[$"sets: [{own}, {usual}]", $"sets: [{usual}, {own}]"])
         {
             Scenario study = Runs("restores: { backup-age: 20s }", sets)[0].Scenario;
-            Assert.That(study.StudyAssumptions, Has.Some.Contain(words), sets);
+            Assert.That(study.Study!.Assumptions, Has.Some.Contain(words), sets);
         }
     }
 
@@ -108,7 +108,7 @@ public sealed class StudyAssumptionTests
                 nodeCase => nodeCase is { Role: Role.Execution, Kind: CaseKind.OldVersion })];
         Assert.That(old.Select(nodeCase => nodeCase.Divergence?.Height),
             Is.Not.Empty.And.All.EqualTo(measured.Upgrade!.Changes[0].Height));
-        Assert.That(run.Scenario.StudyAssumptions, Has.Some.Contain("stops after the first block"));
+        Assert.That(run.Scenario.Study!.Assumptions, Has.Some.Contain("stops after the first block"));
     }
 
     [Test]

@@ -19,7 +19,7 @@ public sealed class StudyDefaultTests
     [Test]
     public void The_table_has_every_value_that_the_expansion_adds_beside_the_upgrade_itself()
     {
-        YamlMapping expanded = Runs(Everything)[0].Scenario.Expansion!;
+        YamlMapping expanded = Runs(Everything)[0].Scenario.Study!.Expansion;
         string[] added = [.. ((string[])["pipeline", "network", "protocol", "epoch", "may-halt", "upgrade"])
             .SelectMany(key => expanded.Find(key) is { } value ? Leaves(value, key) : [])];
         string[] asked =
@@ -64,6 +64,6 @@ public sealed class StudyDefaultTests
         Assert.That(result.Answer, Does.Contain("no node diverged").IgnoreCase);
     }
 
-    private static string Listed(string study, params string[] keys) => Runs(study, keys)[0].Scenario.StudyAssumptions
+    private static string Listed(string study, params string[] keys) => Runs(study, keys)[0].Scenario.Study!.Assumptions
         .Single(sentence => sentence.StartsWith("Defaults", StringComparison.Ordinal));
 }

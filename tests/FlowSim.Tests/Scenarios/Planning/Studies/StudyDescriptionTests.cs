@@ -14,7 +14,7 @@ public sealed class StudyDescriptionTests
     [TestCase("rollout: { late: { share: 25%, by: 2m } }", "rollout.late.share = 25%")]
     [TestCase("early: { execution: 1, before: 45s }", "early.before = 45 s")]
     public void An_input_without_a_premise_is_listed_with_its_value(string study, string value) =>
-        Assert.That(Runs(study)[0].Scenario.StudyAssumptions, Has.One.Contains(value));
+        Assert.That(Runs(study)[0].Scenario.Study!.Assumptions, Has.One.Contains(value));
 
     [Test]
     public void A_stored_plan_is_of_a_study_whatever_text_it_has()

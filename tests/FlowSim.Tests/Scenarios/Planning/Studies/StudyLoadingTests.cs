@@ -62,7 +62,7 @@ public sealed class StudyLoadingTests
     [TestCase("14d", true)]
     public void The_plan_says_if_runs_cannot_hold_the_backups(string age, bool isTold) => Assert.That(
         PlanStudy("mainnet-2026", $"strategies: hcu, restores: {{ backup-age: {age} }}", Nodes(3))[0].Scenario
-            .StudyAssumptions.Any(assumption => assumption.Contains("too short for the oldest backups")),
+            .Study!.Assumptions.Any(assumption => assumption.Contains("too short for the oldest backups")),
         Is.EqualTo(isTold));
 
     private static string Nodes(int executors) =>

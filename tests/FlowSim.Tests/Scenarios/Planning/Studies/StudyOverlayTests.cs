@@ -115,7 +115,7 @@ public sealed class StudyOverlayTests
         Assert.That(runs.Average(run => (double)Steps(run.Spec).Count() / run.Spec.Nodes.Count),
             Is.EqualTo(0.305).Within(0.03));
         Assert.That(runs.SelectMany(run => Steps(run.Spec)).Max(step => step.Down),
-            Is.LessThan(runs[0].Scenario.StudyActivation!.Value));
+            Is.LessThan(runs[0].Scenario.Study!.Activation));
     }
 
     [Test]
@@ -151,7 +151,7 @@ public sealed class StudyOverlayTests
     [TestCase("upgrade.rollouts.execution.habits: { prompt: 100% }", true, true)]
     public void The_details_describe_only_the_waves_that_remain(string overlay, bool hasWaves, bool hasHabits)
     {
-        string rollout = Runs(Week, overlay)[0].Scenario.StudyAssumptions
+        string rollout = Runs(Week, overlay)[0].Scenario.Study!.Assumptions
             .Single(paragraph => paragraph.StartsWith("Rollout:", StringComparison.Ordinal));
         Assert.That((rollout.Contains("waves"), rollout.Contains("habits")), Is.EqualTo((hasWaves, hasHabits)));
     }
@@ -161,7 +161,7 @@ public sealed class StudyOverlayTests
     {
         const string Study = $"strategies: [hcu], {StoppingVerifiers}";
         Assert.That(Runs(Study, $"sets: [ {{ name: a }}, {{ name: b, upgrade: {{ {Mistakes} }} }} ]")[0]
-            .Scenario.EstimatedArms, Is.EqualTo(new[] { 0 }));
+            .Scenario.Study!.EstimatedArms, Is.EqualTo(new[] { 0 }));
     }
 
     [Test]

@@ -38,7 +38,7 @@ public sealed class StudyProcedureTests
         PlannedRun run = Runs($"{ByOperator}, {keys}")[0];
         Rollout verifiers = run.Spec.Upgrade!.Rollouts.Single(rollout => rollout.NotBefore is not null);
         (int before, int after) = keys.Contains("1h") ? (3_600, 3_600) : (1_200, 900);
-        Assert.That((run.Scenario.StudyActivation!.Value - verifiers.From).TotalSeconds, Is.EqualTo(before).Within(1));
+        Assert.That((run.Scenario.Study!.Activation - verifiers.From).TotalSeconds, Is.EqualTo(before).Within(1));
         Assert.That(verifiers.Pace.Everybody!.Value.TotalSeconds, Is.EqualTo(before + after));
         Assert.That(run.Scenario.DivergenceWindow!.From, Is.LessThanOrEqualTo(verifiers.From));
         Assert.That(run.Scenario.DivergenceWindow.Until, Is.GreaterThan(verifiers.From + verifiers.Pace.Everybody));
@@ -115,7 +115,7 @@ public sealed class StudyProcedureTests
     [TestCase("orderings: all", true)]
     public void Orderings_take_the_studys_verifiers_by_default(string keys, bool swaps) => Assert.That(
         ScenarioFile.Of("s.yaml", Text($"strategies: hcu, {keys}").Replace(Small, ""))
-            .Scenarios[0].OrderingArms.Single().SwapsVerifiers, Is.EqualTo(swaps));
+            .Scenarios[0].Study!.OrderingArms.Single().SwapsVerifiers, Is.EqualTo(swaps));
 
     [TestCase("verifiers: by-operator, max-version: exact", "", "write 'verifiers: like-execution' beside")]
     [TestCase("outdated: { execution: 4 }", "", "at least one must follow the plan")]

@@ -109,9 +109,9 @@ public sealed class StudyRolloutTests
             SimTime back = PlannedWindow.ReturnOf(late, run);
             Assert.That(late.By.TotalSeconds * run.Scenario.Compression!.Factor, Is.EqualTo(86_400).Within(1));
             Assert.That((back - late.By).TotalSeconds,
-                Is.EqualTo(run.Scenario.StudyActivation!.Value.TotalSeconds).Within(2), StrategyOf(run));
+                Is.EqualTo(run.Scenario.Study!.Activation.TotalSeconds).Within(2), StrategyOf(run));
             Assert.That(back, Is.LessThan(run.Scenario.DivergenceWindow!.Until));
-            Assert.That(run.Scenario.EstimatedArms, Is.Empty);
+            Assert.That(run.Scenario.Study!.EstimatedArms, Is.Empty);
         }
     }
 

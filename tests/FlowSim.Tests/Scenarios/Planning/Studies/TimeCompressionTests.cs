@@ -66,7 +66,7 @@ public sealed class TimeCompressionTests
     [TestCase("verifiers: by-operator", "Downtimes and the verifiers' restarts around the height are not compressed")]
     public void The_assumptions_say_what_the_simulated_downtimes_stand_for(string verifiers, string words) =>
         Assert.That(Runs("rollout: { over: 2d }, operators: { downtime: 2m, swap-delay: 10m }, time-compression: 24, "
-            + verifiers)[0].Scenario.StudyAssumptions, Has.Some.Contain(words));
+            + verifiers)[0].Scenario.Study!.Assumptions, Has.Some.Contain(words));
 
     [Test]
     public void An_uncompressed_study_has_one_shard_per_run_and_states_its_length()
@@ -187,7 +187,7 @@ public sealed class TimeCompressionTests
     {
         const string Study = "strategies: hcu, rollout: { over: 2d }, restores: { every: 900d, backup-age: 1d }, "
             + "rare-cause: { event: restore, role: execution }";
-        Assert.That(Runs(Study)[0].Scenario.Strata!.Probability,
+        Assert.That(Runs(Study)[0].Scenario.Study!.Strata!.Probability,
             Is.EqualTo(1 - Math.Exp(-4 * 3 / 900d)).Within(3).Percent);
     }
 

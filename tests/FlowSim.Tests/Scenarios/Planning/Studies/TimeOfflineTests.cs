@@ -105,7 +105,7 @@ public sealed class TimeOfflineTests
         IReadOnlyList<PlannedRun> runs =
             Runs($"strategies: hcu, change: {{ chunks-affected: 0.001% }}, {outage}", MinuteToDay, "seeds: 1..8");
         Assert.That(Warnings(runs), Is.Empty);
-        Assert.That(runs[0].Scenario.StudyAssumptions,
+        Assert.That(runs[0].Scenario.Study!.Assumptions,
             Has.One.Match("1 min .* 24 h takes 1 execution node offline once"));
         Assert.That(AssumedValues.In(runs).Select(value => value.Clause),
             Has.One.EndsWith($"returns with the {image} image"));
@@ -134,7 +134,7 @@ public sealed class TimeOfflineTests
             SimTime from = run.Scenario.DivergenceWindow!.From;
             return
             [
-                (run.Scenario.StudyActivation!.Value - from).TotalSeconds,
+                (run.Scenario.Study!.Activation - from).TotalSeconds,
                 (RestartsOf(run).During.Until - from).TotalSeconds,
                 (upgrade.Operators.Restores!.During.Until - from).TotalSeconds,
                 upgrade.Images[1].Bugs[0].Below!.Value.Value - ActivationOf(run),
@@ -179,7 +179,7 @@ public sealed class TimeOfflineTests
     [TestCase($"restarts: {{ every: 1d, {One} }}", "", 0)]
     [TestCase("restarts: { every: 1d }", "sweep: { offline-for: [none, 1m] }", 0)]
     public void The_estimate_from_the_schedule_leaves_them_out(string restarts, string key, int arms) => Assert.That(
-        Runs($"strategies: hcu, rollout: {{ staged: 1m }}, {restarts}", key)[0].Scenario.EstimatedArms,
+        Runs($"strategies: hcu, rollout: {{ staged: 1m }}, {restarts}", key)[0].Scenario.Study!.EstimatedArms,
         Has.Count.EqualTo(arms));
 
     [TestCase("", "offline-for=6m", "offline-for=10h")]

@@ -62,14 +62,14 @@ public sealed class UnsafeOrderingsTests
     public void Every_seed_gives_one_of_each_stratum_and_more_seeds_keep_the_others()
     {
         Scenario few = ScenarioOf("1..3"), more = ScenarioOf("1..5");
-        Assert.That(few.Strata!.LostNodes.CountBy(seed => seed.Value).Select(stratum => stratum.Value),
+        Assert.That(few.Study!.Strata!.LostNodes.CountBy(seed => seed.Value).Select(stratum => stratum.Value),
             Is.EqualTo((int[])[3, 3, 3, 3]));
-        Assert.That(few.Strata.LostNodes, Is.SubsetOf(more.Strata!.LostNodes));
-        Assert.That(few.Strata.Screening!.Strata, Is.EqualTo(more.Strata.Screening!.Strata));
+        Assert.That(few.Study.Strata.LostNodes, Is.SubsetOf(more.Study!.Strata!.LostNodes));
+        Assert.That(few.Study.Strata.Screening!.Strata, Is.EqualTo(more.Study.Strata.Screening!.Strata));
 
         // From the swap, 20 s after the stop, until the backup is younger than the stop.
         double lost = 1 - Math.Exp(-(120 - 20) / 240.0);
-        ScreenedStratum top = few.Strata.Screening.Strata[0];
+        ScreenedStratum top = few.Study.Strata.Screening.Strata[0];
         Assert.That(top.LostNodes, Is.EqualTo(new NodeRange(4, 4, 4)));
         Assert.That(top.Weight, Is.EqualTo(Math.Pow(lost, 4)).Within(4).Percent);
 
@@ -81,7 +81,7 @@ public sealed class UnsafeOrderingsTests
     public void The_arm_that_loses_most_nodes_makes_the_strata()
     {
         OrderingScreening screening = Runs($"strategies: [rolling, protocol-version, hcu], {Restores}, {Cause}",
-            Tiniest)[0].Scenario.Strata!.Screening!;
+            Tiniest)[0].Scenario.Study!.Strata!.Screening!;
         Assert.That(screening.Strategy, Is.EqualTo("hcu"));
         Assert.That(screening.WithoutGain, Is.EqualTo((StrategyWithoutGain[])
             [new("rolling", NoGain.NoActivation), new("protocol-version", NoGain.NoUnsafeOrdering)]));
@@ -93,7 +93,7 @@ public sealed class UnsafeOrderingsTests
     {
         Scenario scenario = Runs($"{study}, {Cause}", "seeds: 1..3")[0].Scenario;
         Assert.That(scenario.Seeds, Is.EqualTo((ulong[])[1, 2, 3]));
-        Assert.That(scenario.Strata!.Screening!.WithoutGain.Single().Reason, Is.EqualTo(reason));
+        Assert.That(scenario.Study!.Strata!.Screening!.WithoutGain.Single().Reason, Is.EqualTo(reason));
         Assert.That(SeedScreening.DescribeScreening(scenario), Has.One.Contain("gains nothing"));
     }
 
@@ -164,7 +164,7 @@ public sealed class UnsafeOrderingsTests
         SimTime announcement = ExpectedStarts.AnnouncementOf(run);
         SimTime state = nodeCase.Group!.Value.IsStateOld == true
             ? SimTime.Min(nodeCase.BeganAt, announcement) : activation;
-        return OrderingOutcomes.SimulateOutcome(run.Scenario.ArmMechanisms[0], Ordering.Of(Role.Execution,
+        return OrderingOutcomes.SimulateOutcome(run.Scenario.Study!.ArmMechanisms[0], Ordering.Of(Role.Execution,
             ExpectedStarts.EventOf(nodeCase.Kind), nodeCase.BeganAt, nodeCase.Group.Value.IsImageNew, state,
             announcement, activation));
     }

@@ -19,7 +19,7 @@ public sealed class WaveSizeTests
     public void The_assumptions_give_the_sizes_and_the_time(string rollout, string rest)
     {
         IEnumerable<string> sentences = Runs($"strategies: rolling, rollout: {{ {rollout} }}", Sweep)[0].Scenario
-            .StudyAssumptions;
+            .Study!.Assumptions;
 
         Assert.That(sentences,
             Has.One.Match($"has 1 or 4 of the execution nodes, and the waves together take {rest}"));

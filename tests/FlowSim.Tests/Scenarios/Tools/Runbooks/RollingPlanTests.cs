@@ -25,7 +25,7 @@ public sealed class RollingPlanTests
         RunbookRequest request = OrderOf(files, 7, 8 * 60) with { StateLoadTime = Minutes(20) };
         RollingTimes times = NodeByNode.RollingTimesOf(request)!;
         RunSpec study = Plan.Of(files.With("s.yaml", RollingStudy.FileOf(request, times, "flowsim")).Load())[0].Spec;
-        Assert.That(files.Load().Scenarios[0].StudyAssumptions, Has.Some.Contains("verifiers do not share it"));
+        Assert.That(files.Load().Scenarios[0].Study!.Assumptions, Has.Some.Contains("verifiers do not share it"));
         foreach (RunSpec spec in (RunSpec[])[study, RunOf(files, request, "as-planned").Spec])
         {
             AssertIsPlan(times.Plan, spec);

@@ -65,7 +65,7 @@ public sealed class LiveInputTests
             Is.EqualTo((start, value)));
         Assert.That(after.Plan.Select(run => run.Id), Is.Not.SubsetOf(before.Plan.Select(run => run.Id)));
         Assert.That(after.Scenario.CancelledOverrides, Is.Empty);
-        Assert.That(after.Scenario.IgnoredFlags, Is.Empty);
+        Assert.That(after.Scenario.Notes.IgnoredFlags, Is.Empty);
     }
 
     [Test]

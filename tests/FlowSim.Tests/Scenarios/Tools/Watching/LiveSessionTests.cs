@@ -80,7 +80,7 @@ public sealed class LiveSessionTests
         foreach (LiveScenario scenario in session.State.Scenarios)
         {
             LiveDraft original = scenario.Draft(new LiveEdits());
-            (string id, string value) = original.Scenario.OrderingArms.Count > 0
+            (string id, string value) = original.Scenario.HasOrderings
                 ? ("upgrade-study.change.release", "patch")
                 : scenario.IsStudy ? ("never", "7%") : ("hotstuff-min-timeout", "2345ms");
             LiveControl control = scenario.Controls.First(liveControl => liveControl.Id == id);
