@@ -9,7 +9,7 @@ namespace FlowSim.Analysis.Comparison;
 /// <param name="Than">The set whose value is subtracted first, paired by seed; null for none.</param>
 /// <param name="Conditions">The conditions under which the limit applies; empty for all, including the base
 /// case.</param>
-internal sealed record SetLimit(Limit Limit, string? Than, IReadOnlyList<string> Conditions)
+internal record Bound(Limit Limit, string? Than, IReadOnlyList<string> Conditions)
 {
     /// <summary>
     /// Conditions under which the limit is not checked separately, because the metric is already a probability-weighted

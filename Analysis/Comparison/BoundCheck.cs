@@ -116,7 +116,7 @@ internal sealed record RunCheck(RunKey Key, Measurement? Run, BoundValue Observe
 }
 
 /// <summary>The verdict on a bound in one set, under one condition.</summary>
-internal sealed record SetCheck(SetLimit Bound, string Set, string Condition, IReadOnlyList<RunCheck> Runs)
+internal sealed record SetCheck(Bound Bound, string Set, string Condition, IReadOnlyList<RunCheck> Runs)
 {
     public BoundVerdict Verdict { get; init; } = BoundVerdict.Unknown;
 

@@ -26,7 +26,7 @@ internal sealed record BoundJudge(bool IsExpectation)
     /// <summary>Judges one run, or one pair.</summary>
     /// <param name="run">Null if it violated an invariant.</param>
     /// <param name="reference">The same for the reference set's run, if the bound has <c>than</c>.</param>
-    public RunCheck Judge(SetLimit bound, RunKey key, Measurement? run, Measurement? reference = null)
+    public RunCheck Judge(Bound bound, RunKey key, Measurement? run, Measurement? reference = null)
     {
         Period[] periods = BoundPeriods.Choose(bound.Limit, run is null ? [] : [run],
             reference is null ? [] : [reference]);
@@ -45,7 +45,7 @@ internal sealed record BoundJudge(bool IsExpectation)
     }
 
     /// <summary>Judges a set.</summary>
-    public SetCheck Judge(SetLimit bound, string set, VariantRuns variant)
+    public SetCheck Judge(Bound bound, string set, VariantRuns variant)
     {
         Measurement[] runs = [.. variant.Runs.Where(run => run.Key.Set == set)];
         Measurement[] references = [.. variant.Runs.Where(run => run.Key.Set == bound.ReferenceOf(set))];
@@ -59,9 +59,9 @@ internal sealed record BoundJudge(bool IsExpectation)
         return mostSevere with { Bound = bound };
     }
 
-    private bool AppliesToEachRun(SetLimit bound) => IsExpectation && bound.Than is null;
+    private bool AppliesToEachRun(Bound bound) => IsExpectation && bound.Than is null;
 
-    private RunCheck JudgeMetricAsNamed(SetLimit bound, RunKey key, Measurement? run, Measurement? reference)
+    private RunCheck JudgeMetricAsNamed(Bound bound, RunKey key, Measurement? run, Measurement? reference)
     {
         if (bound.Warnings is not [])
             return new RunCheck(key, run, new BoundValue(Value: null, UnknownCause.Ambiguous), BoundVerdict.Unknown);
@@ -77,7 +77,7 @@ internal sealed record BoundJudge(bool IsExpectation)
         return WithUnfinishedRollout(check, run?.AwaitsLaggingNode is true || reference?.AwaitsLaggingNode is true);
     }
 
-    private SetCheck JudgeMetricAsNamed(SetLimit bound, string set, VariantRuns variant)
+    private SetCheck JudgeMetricAsNamed(Bound bound, string set, VariantRuns variant)
     {
         SetCheck check = new(bound, set, variant.Condition, JudgeEachRun(bound, set, variant));
         if (bound.Warnings is not []) return check with { Cause = UnknownCause.Ambiguous };
@@ -136,7 +136,7 @@ internal sealed record BoundJudge(bool IsExpectation)
         return check with { Verdict = absolute.Verdict, Cause = absolute.Cause };
     }
 
-    private RunCheck[] JudgeEachRun(SetLimit bound, string set, VariantRuns variant)
+    private RunCheck[] JudgeEachRun(Bound bound, string set, VariantRuns variant)
     {
         if (AppliesToEachRun(bound))
             return [.. variant.RunsOf(set).Select(entry => Judge(bound, entry.Key, entry.Run))];
@@ -197,7 +197,7 @@ internal sealed record BoundJudge(bool IsExpectation)
 
     /// <summary>A run's value of the bound's metric, with the range that it may have and the reason if it is not
     /// exact.</summary>
-    private BoundValue ValueOf(SetLimit bound, Measurement? run)
+    private BoundValue ValueOf(Bound bound, Measurement? run)
     {
         if (run is null) return new BoundValue(null, UnknownCause.Violation);
         MetricDefinition metric = bound.Limit.Metric;
@@ -237,13 +237,13 @@ internal sealed record BoundJudge(bool IsExpectation)
 
     /// <summary>Whether a wait that never ends counts as endless. It exceeds every maximum, however young it was when
     /// the run ended. But a lost transaction must not help a run, or a median, to reach a minimum.</summary>
-    private bool EndlessWaitMisses(SetLimit bound) =>
+    private bool EndlessWaitMisses(Bound bound) =>
         bound.Limit.Max is not null && (bound.Limit.Min is null || AppliesToEachRun(bound));
 
     /// <summary>A run's value, marked as a bound if a halt censors it. An expectation on single runs takes an upgrade's
     /// counts as they were observed, unless a halt that it does not allow cut them short. A statistic must allow for
     /// any halt, or a set would gain by halting.</summary>
-    private CensoredValue? ReadValue(SetLimit bound, Measurement run)
+    private CensoredValue? ReadValue(Bound bound, Measurement run)
     {
         Limit limit = bound.Limit;
         // A halt that the scenario's own steps repair is what it studies, and cuts nothing short.

@@ -47,7 +47,7 @@ internal static class BoundPeriods
     public static Limit In(this Limit limit, Period period) =>
         limit with { Metric = PeriodMetrics.In(PeriodMetrics.WithoutPeriod(limit.Metric.Name), period) };
 
-    public static SetLimit In(this SetLimit bound, Period period) => bound with { Limit = bound.Limit.In(period) };
+    public static Bound In(this Bound bound, Period period) => bound with { Limit = bound.Limit.In(period) };
 
     /// <summary>Gives a run a value in both periods that a bound judges, so that none fails for lack of
     /// samples.</summary>

@@ -10,7 +10,7 @@ namespace FlowSim.Analysis.Comparison;
 /// <param name="isAbsolute">Whether each run counts with its absolute value.</param>
 internal sealed class BoundStatistic(SetCheck check, VariantRuns variant, bool isAbsolute)
 {
-    private readonly SetLimit bound = check.Bound;
+    private readonly Bound bound = check.Bound;
     private readonly MetricDefinition metric = check.Bound.Limit.Metric;
 
     /// <summary>The estimate from the runs that have a value; null without any.</summary>
@@ -93,7 +93,7 @@ internal sealed class BoundStatistic(SetCheck check, VariantRuns variant, bool i
 
     /// <summary>The change from the reference in one pair of runs.</summary>
     /// <param name="isSameRun">Whether both have one trace, so that censoring hides no difference.</param>
-    public static BoundValue Change(SetLimit bound, BoundValue value, BoundValue reference, bool isSameRun)
+    public static BoundValue Change(Bound bound, BoundValue value, BoundValue reference, bool isSameRun)
     {
         BoundValue change =
             ObservedChange(bound, WithoutEndlessRange(value), WithoutEndlessRange(reference), isSameRun);
@@ -104,7 +104,7 @@ internal sealed class BoundStatistic(SetCheck check, VariantRuns variant, bool i
             boundValue.Range == BoundValue.Endless ? new(boundValue.Value, boundValue.Cause) : boundValue;
     }
 
-    private static BoundValue ObservedChange(SetLimit bound, BoundValue ownValue, BoundValue reference, bool isSameRun)
+    private static BoundValue ObservedChange(Bound bound, BoundValue ownValue, BoundValue reference, bool isSameRun)
     {
         // UnknownCause lists the causes by precedence.
         UnknownCause? cause = ((UnknownCause?[])[ownValue.Cause, reference.Cause]).Min();

@@ -37,7 +37,7 @@ internal static class CutRollouts
     }
 
     /// <summary>Whether the restarts that a run or its reference still lacks could break a bound.</summary>
-    public static bool MayBreak(SetLimit bound, Measurement? run, Measurement? reference)
+    public static bool MayBreak(Bound bound, Measurement? run, Measurement? reference)
     {
         bool isOwnCut = run?.EndsBeforeRollout is true, isReferenceCut = reference?.EndsBeforeRollout is true;
         (MetricDefinition metric, double? min, double? max) = bound.Limit;

@@ -57,7 +57,7 @@ internal sealed record BoundResult(BoundKey Key, int Entry)
 
     internal SetCheck Check { get; init; } = null!;
 
-    internal SetLimit Source => Check.Bound;
+    internal Bound Source => Check.Bound;
 
     internal BoundEvidence Evidence => BoundEvidence.Of(Check);
 

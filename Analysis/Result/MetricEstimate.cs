@@ -141,7 +141,7 @@ public sealed record LimitResult(string Set, string Condition, string Metric, st
     internal IReadOnlyList<SharedSymptom> Symptoms { get; init; } = [];
 
     /// <summary>The limit behind the text in <c>Limit</c>; null if a library caller gave only the text.</summary>
-    internal SetLimit? Source { get; init; }
+    internal Bound? Source { get; init; }
 
     /// <summary>The limit with a share in percent, like the value beside it.</summary>
     internal string TextInPercent => Source?.TextOf(inPercent: true) ?? Limit;

@@ -1,4 +1,5 @@
 using System.Text.Json.Serialization;
+using FlowSim.Analysis.Comparison;
 
 namespace FlowSim.Analysis.Result;
 
@@ -177,4 +178,10 @@ public sealed record ExpectationResult(string Metric, string? Set, double? Min, 
     /// <summary>The reference set of a bound on a paired change; otherwise null.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public string? Than { get; init; }
+
+    /// <summary>Sums the verdicts on a bound over its sets and conditions.</summary>
+    internal static ExpectationResult Of(Bound bound, IEnumerable<BoundResult> verdicts) => new(
+        bound.Limit.Metric.Name, bound.Set, bound.Limit.Min, bound.Limit.Max,
+        verdicts.Sum(verdict => verdict.Runs), verdicts.Sum(verdict => verdict.Check.FailingRuns.Count))
+    { Than = bound.Than };
 }

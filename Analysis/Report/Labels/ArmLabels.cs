@@ -131,7 +131,7 @@ internal sealed class ArmLabels
 
     private LimitResult Relabel(LimitResult limit)
     {
-        SetLimit? source = limit.Source is { } written ? written with { Than = RelabelOrNull(written.Than) } : null;
+        Bound? source = limit.Source is { } written ? written with { Than = RelabelOrNull(written.Than) } : null;
         return limit with { Set = Relabel(limit.Set), Source = source, Limit = source?.Text ?? limit.Limit };
     }
 

@@ -33,15 +33,8 @@ internal sealed class BoundEvaluation(ScenarioRuns scenarioRuns)
     {
         get
         {
-            ILookup<int, SetCheck> checks =
-                ExpectationsOverAllRuns.ToLookup(bound => bound.Entry, bound => bound.Check);
-            return scenarioRuns.Scenario.Expectations.Select((expectation, i) =>
-            {
-                int runs = checks[i].Sum(set => set.Runs.Count), misses = checks[i].Sum(set => set.FailingRuns.Count);
-                return new ExpectationResult(
-                    expectation.Metric, expectation.Set, expectation.Min, expectation.Max, runs, misses)
-                { Than = expectation.Than };
-            });
+            ILookup<int, BoundResult> verdicts = ExpectationsOverAllRuns.ToLookup(bound => bound.Entry);
+            return scenarioRuns.Scenario.Expectations.Select((bound, i) => ExpectationResult.Of(bound, verdicts[i]));
         }
     }
 
@@ -61,7 +54,7 @@ internal sealed class BoundEvaluation(ScenarioRuns scenarioRuns)
     public static IEnumerable<BoundResult> JudgeExpectations(
         Scenario scenario, VariantRuns variant, Func<string, VariantRuns>? runsWithReference = null) =>
         from entry in scenario.Expectations.Index()
-        let bound = entry.Item.AsSetLimit
+        let bound = entry.Item
         from set in SetsJudgedBy(bound, variant)
         let runs = bound.ReferenceOf(set) is { } reference && runsWithReference is not null
             ? runsWithReference(reference) : variant
@@ -88,7 +81,7 @@ internal sealed class BoundEvaluation(ScenarioRuns scenarioRuns)
         static (int, string, string) KeyOf(BoundResult bound) => (bound.Entry, bound.Set, bound.Condition);
     }
 
-    private static IEnumerable<string> SetsJudgedBy(SetLimit bound, VariantRuns variant) => variant.Runs
+    private static IEnumerable<string> SetsJudgedBy(Bound bound, VariantRuns variant) => variant.Runs
         .Select(run => run.Key).Concat(variant.Violations).Select(run => run.Set).Distinct()
         .Where(set => bound.Judges(set, variant.Condition));
 

@@ -121,13 +121,13 @@ internal sealed partial record ScenarioRuns
     private string ConditionName => Scenario.Condition;
 
     /// <summary>The scenario's <c>limits</c> that apply to this model variant or to a simulated condition.</summary>
-    private IReadOnlyList<SetLimit> ApplicableLimits => [.. WrittenLimits
+    private IReadOnlyList<Bound> ApplicableLimits => [.. WrittenLimits
         .Where(limit => limit.AppliesUnder(ConditionName)
             || RunsByCondition.Any(runs => limit.AppliesUnder(runs.Condition)))];
 
     /// <summary>All of the scenario's <c>limits</c>. A limit on downtime is not checked in conditions that have a
     /// probability, as the base case's expected downtime includes those.</summary>
-    internal IEnumerable<SetLimit> WrittenLimits => Scenario.Limits.Select(limit => limit.AsSetLimit)
+    internal IEnumerable<Bound> WrittenLimits => Scenario.Limits
         .Select(limit => limit.Limit.Metric != WindowMetrics.Downtime ? limit
             : limit with { ExcludedConditions = [.. Scenario.Chances.All.Select(chance => chance.Condition)] });
 

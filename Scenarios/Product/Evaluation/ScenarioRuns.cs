@@ -242,8 +242,8 @@ internal sealed partial record ScenarioRuns(Scenario Scenario, int Planned, IRea
     };
 
     /// <summary>The metrics named in the scenario's expectations.</summary>
-    public IReadOnlySet<string> ExpectedMetrics => Scenario.Expectations.Select(expectation => expectation.Metric)
-        .ToHashSet();
+    public IReadOnlySet<string> ExpectedMetrics =>
+        Scenario.Expectations.Select(expectation => expectation.Limit.Metric.Name).ToHashSet();
 
     /// <summary>Whether per-view data is available. Sharded studies lack it.</summary>
     public bool HasViews => Completed.Any(run => run.Measurement.Views.Rows.Count > 0);

@@ -61,12 +61,12 @@ internal static class LoneVariant
 
     private static IEnumerable<YamlMapping> ExpectationsThatApply(YamlMapping written, Scenario scenario) =>
         Entries(written.Find("expect")).Zip(scenario.Expectations, (keys, parsed) => (keys, parsed))
-            .Where(entry => entry.parsed.AsSetLimit.AppliesUnder(scenario.Condition))
+            .Where(entry => entry.parsed.AppliesUnder(scenario.Condition))
             .Select(entry => entry.keys.With("in", null));
 
     private static IEnumerable<YamlMapping> LimitsThatApply(YamlMapping written, Scenario scenario) =>
         Entries(written.Find("limits")).Zip(scenario.Limits, (keys, parsed) => (keys, parsed))
-            .Where(entry => entry.parsed.AsSetLimit.AppliesUnder(scenario.Condition))
+            .Where(entry => entry.parsed.AppliesUnder(scenario.Condition))
             // If conditions have chances, downtime is their weighted sum, whose limit says nothing about one of them.
             .Where(entry => scenario.Chances.All.Count == 0 || entry.parsed.Limit.Metric != WindowMetrics.Downtime)
             .Select(entry => entry.keys.With("in", null));

@@ -155,16 +155,15 @@ internal sealed class ScenarioResolver(SourceFiles files, int format)
         return scenario;
     }
 
-    private static Expectation[] ResolveExpectations(WrittenScenario written) =>
+    private static WrittenBound[] ResolveExpectations(WrittenScenario written) =>
     [
-        .. from bound in AmbiguousBound.AddWarnings([.. written.Expectations.Select(expected => expected.Written!)])
-           select Expectation
-               .Of(bound) with { NotIn = bound.HasConditions ? [] : [.. ListExemptConditions(bound, written)] },
+        .. AmbiguousBound.AddWarnings(written.Expectations).Select(bound => bound.HasConditions ? bound
+            : bound with { ExcludedConditions = [.. ListExemptConditions(bound, written)] }),
     ];
 
     /// <summary>The conditions in which an expectation without <c>in</c> does not apply. Expected downtime is a
     /// weighted sum over the conditions with a probability, so its bound skips those.</summary>
-    private static IEnumerable<string> ListExemptConditions(WrittenLimit bound, WrittenScenario written)
+    private static IEnumerable<string> ListExemptConditions(WrittenBound bound, WrittenScenario written)
     {
         if (OldPlanning.ExpectsOnlyInBaseCase) return written.Conditions.Select(condition => condition.Name.Text);
         if (bound.Limit.Metric != WindowMetrics.Downtime) return [];

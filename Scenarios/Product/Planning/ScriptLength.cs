@@ -104,7 +104,7 @@ internal static class ScriptLength
         if (run.Scenario.NamedMetrics.Any(metric => Recovery.IsRecoveryMetric(metric.Name))) settling = TimeToSettle;
         // A run that ends sooner than a cap allows the recovery to take can neither meet nor miss that cap.
         double holdSeconds = Recovery.HoldViews * run.Spec.Epochs[0].TargetViewTimeSeconds;
-        return run.Scenario.Bounds
+        return run.Scenario.Bounds.Select(bound => bound.Limit)
             .Where(bound => bound is { Max: not null, Metric.Name: var metric }
                 && (metric is RunPeriods.RecoveryLength || metric == Recovery.Time.Name))
             .Select(bound => Math.Min(bound.Max!.Value + holdSeconds, OpenEnd.LongestExtension.TotalSeconds))

@@ -152,7 +152,7 @@ internal sealed class CompareCommand(
 
     private void PrintSelectionNotes(Scenario scenario, IReadOnlyList<string> sets)
     {
-        foreach (string reference in scenario.Limits.Select(limit => limit.AsSetLimit)
+        foreach (string reference in scenario.Limits
             .SelectMany(limit => sets.Where(limit.AppliesTo).Select(limit.ReferenceOf)).OfType<string>()
             .Except(sets))
             error.Write($"note: a limit compares with set {reference} and cannot be checked; add it to --sets\n");

@@ -75,7 +75,7 @@ internal sealed record BaselineRun(RunKey Key, string InputHash, string Digest, 
     /// <summary>Creates the baseline entry of a completed run.</summary>
     /// <param name="unmet">The expectations of the run's set that this run fails.</param>
     internal static BaselineRun Of(PlannedRun run, RunRecord record, IReadOnlyList<string> planLines,
-        Expectation[] unmet)
+        WrittenBound[] unmet)
     {
         Measurement measured = record.Measurement;
         string inputHash = Build.ShortOf(run.InputHash);

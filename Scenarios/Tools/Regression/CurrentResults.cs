@@ -99,7 +99,7 @@ internal sealed class CurrentResults(
         foreach (ScenarioRuns simulated in batch.Simulate(SelectedRuns, cancel))
         {
             snapshots = new CheckSnapshots(Path.Combine(batch.Folder.FolderOf(run.File), "nights"));
-            ILookup<RunKey, Expectation> unmet = JudgeBounds(simulated);
+            ILookup<RunKey, WrittenBound> unmet = JudgeBounds(simulated);
             foreach (ScenarioRuns runs in simulated.Variants.Prepend(simulated)) AddResults(runs.OnlyRequested, unmet);
             foreach (ScenarioRuns challenge in simulated.SelectVariants(
                 [.. simulated.Scenario.Challenge.Except(simulated.Scenario.Conditions)]))
@@ -220,16 +220,16 @@ internal sealed class CurrentResults(
     }
 
     /// <summary>Adds the verdicts on a scenario's bounds, and returns the expectations that each run fails.</summary>
-    private ILookup<RunKey, Expectation> JudgeBounds(ScenarioRuns simulated)
+    private ILookup<RunKey, WrittenBound> JudgeBounds(ScenarioRuns simulated)
     {
-        List<(RunKey Run, Expectation Expectation)> unmet = [];
+        List<(RunKey Run, WrittenBound Expectation)> unmet = [];
         foreach (BoundResult bound in new BoundEvaluation(simulated).All)
         {
             Scenario variant = simulated.SelectVariants([bound.Condition]).FirstOrDefault(simulated).Scenario;
             bounds.Add(new CheckedBound(variant.Name, bound));
             // Only the bounds under 'expect' have an entry in Expectations.
             if (bound.Key is not BoundKey.Expect) continue;
-            Expectation expectation = variant.Expectations[bound.Entry];
+            WrittenBound expectation = variant.Expectations[bound.Entry];
             unmet.AddRange(bound.Check.FailingRuns.Select(check => (check.Key, expectation)));
             missedExpectations.AddRange(
                 Expected.DescribeMiss(variant, bound)
@@ -259,7 +259,7 @@ internal sealed class CurrentResults(
     /// Adds a scenario's runs to the current results. Every run with an upgrade gets the divergence-window metrics,
     /// whether or not its scenario names one.
     /// </summary>
-    private void AddResults(ScenarioRuns simulated, ILookup<RunKey, Expectation> unmet)
+    private void AddResults(ScenarioRuns simulated, ILookup<RunKey, WrittenBound> unmet)
     {
         Dictionary<ParameterSet, IReadOnlyList<string>> planLinesBySet = [];
         RunCompletion completion = new(simulated.EvaluationPlan);

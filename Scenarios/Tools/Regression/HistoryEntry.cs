@@ -69,7 +69,7 @@ internal sealed record HistoryEntry(
         List<string> names = [.. scenario.Criteria.Decides];
         if (scenario.Map is { } map) names.Add(map.Map.Outcome.Metric.Name);
         if (hasUpgrade) names.AddRange(WindowMetrics.Primary);
-        names.AddRange(scenario.Expectations.Select(expectation => expectation.Metric));
+        names.AddRange(scenario.Expectations.Select(expectation => expectation.Limit.Metric.Name));
         if (!hasUpgrade) names.AddRange(scenario.Criteria.WithDefaultPrimary.Decides);
         return [.. names.Distinct().Select(MetricCatalogue.Named)];
     }

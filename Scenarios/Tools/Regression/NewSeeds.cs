@@ -138,7 +138,7 @@ internal sealed class NewSeeds(
         // the same expectation.
         bool isNew =
             symptoms.Count > 0 && FileSeedRunsOf(planned).Any(fileRun => fileRun.UnexpectedSymptoms.Count == 0);
-        foreach ((Expectation expectation, RunCheck check) in RunFailureCode.UnmetExpectations(planned, record))
+        foreach ((WrittenBound expectation, RunCheck check) in RunFailureCode.UnmetExpectations(planned, record))
         {
             // A run that is merely slow, or whose rollout is unfinished, shows no harm.
             if (check.AwaitsRollout || !expectation.Limit.IsFailedBySymptom(record.Measurement)) continue;
@@ -153,7 +153,7 @@ internal sealed class NewSeeds(
     /// </summary>
     private string? DescribeNewDivergence(PlannedRun planned, RunRecord record)
     {
-        foreach ((Expectation expectation, RunCheck check) in RunFailureCode.UnmetExpectations(planned, record))
+        foreach ((WrittenBound expectation, RunCheck check) in RunFailureCode.UnmetExpectations(planned, record))
         {
             if (check.Verdict is not BoundVerdict.Missed || !expectation.Limit.ForbidsDivergence()) continue;
             if (!FileSeedRunsOf(planned).Any(fileRun => fileRun.HasFailure(RunFailureCode.CodeOf(expectation))))
@@ -163,8 +163,8 @@ internal sealed class NewSeeds(
         return null;
     }
 
-    private static string DescribeMiss(Expectation expectation, RunCheck check) =>
-        $"{expectation.Metric} {Expected.FormatMiss(expectation, check)}";
+    internal static string DescribeMiss(WrittenBound expectation, RunCheck check) =>
+        $"{expectation.Limit.Metric.Name} {Expected.FormatMiss(expectation, check)}";
 
     private static ulong DateAsNumber(DateOnly date) => (ulong)(date.Year * 10_000 + date.Month * 100 + date.Day);
 
@@ -269,8 +269,8 @@ internal sealed record NewSeedRun(RunKey Key, HistoryEntry.Run HistoryRecord, st
         double? diverged =
             measured[DivergenceMetrics.DivergedNodes.Name] ?? measured[PipelineMetrics.DivergedExecutors.Name];
         if (diverged > 0) yield return (RunEvent.Divergence, $"{Words.Count((int)diverged, "node")} diverged");
-        foreach ((Expectation missed, RunCheck check) in RunFailureCode.UnmetExpectations(run, record))
-            yield return (RunEvent.MissedExpectation, $"{missed.Metric} {Expected.FormatMiss(missed, check)}");
+        foreach ((WrittenBound missed, RunCheck check) in RunFailureCode.UnmetExpectations(run, record))
+            yield return (RunEvent.MissedExpectation, NewSeeds.DescribeMiss(missed, check));
         if (CutShort.IsCutShort(run, record)) yield return (RunEvent.EarlyEnd, RunFailureCode.Text("cut-short"));
         List<string> reported = [Harm.IncorrectSeal.Code, Harm.CalledOff.Code];
         if (CrashLoops.SymptomOf(measured) is { FollowsDivergence: true } crashLoop)

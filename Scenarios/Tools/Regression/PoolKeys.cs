@@ -40,9 +40,9 @@ internal static class PoolKeys
 
     /// <summary>The expectations that judge a single run of the set. Those with <c>than</c> compare two sets, and so
     /// are left out.</summary>
-    public static IEnumerable<Expectation> ExpectationsFor(PlannedRun runOfSet) => runOfSet.Scenario.Expectations
+    public static IEnumerable<WrittenBound> ExpectationsFor(PlannedRun runOfSet) => runOfSet.Scenario.Expectations
         .Where(expectation => expectation.Than is null
-            && expectation.AsSetLimit.Judges(runOfSet.Set.Name, runOfSet.Scenario.Condition));
+            && expectation.Judges(runOfSet.Set.Name, runOfSet.Scenario.Condition));
 
     private static string Hash(string[] lines) =>
         Build.ShortOf(Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(string.Join('\n', lines)))));

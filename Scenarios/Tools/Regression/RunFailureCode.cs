@@ -25,7 +25,7 @@ internal static class RunFailureCode
 
     /// <summary>The failure codes of a run; usually none.</summary>
     /// <param name="unmet">The expectations that the run does not meet.</param>
-    internal static IEnumerable<string> FindAll(PlannedRun run, RunRecord record, IEnumerable<Expectation> unmet)
+    internal static IEnumerable<string> FindAll(PlannedRun run, RunRecord record, IEnumerable<WrittenBound> unmet)
     {
         foreach (string code in FindChainFailures(run, record)) yield return code;
         if (CutShort.IsCutShort(run, record)) yield return "cut-short";
@@ -34,7 +34,7 @@ internal static class RunFailureCode
 
     /// <summary>The expectations that a run fails by itself. Those with <c>than</c> compare two sets, and are left
     /// out.</summary>
-    internal static IEnumerable<(Expectation Expectation, RunCheck Check)> UnmetExpectations(PlannedRun run,
+    internal static IEnumerable<(WrittenBound Expectation, RunCheck Check)> UnmetExpectations(PlannedRun run,
         RunRecord record) =>
         from expectation in run.Scenario.Expectations
         let check = Expected.Check(run.Scenario, expectation, record.Measurement)
@@ -84,17 +84,17 @@ internal static class RunFailureCode
 
     /// <summary>An expectation's code, such as "missed:symptoms≤0". It includes the bounds, so editing them yields a
     /// new code.</summary>
-    internal static string CodeOf(Expectation expectation)
+    internal static string CodeOf(WrittenBound expectation)
     {
         // A baseline separates its columns by spaces, which a set's name may have.
         string than = expectation.Than is { } set ? ComparedSetMark + Uri.EscapeDataString(set) : "";
-        return MissedPrefix + expectation.Metric + FormatBound("≥", expectation.Min) + FormatBound("≤", expectation.Max)
-            + than;
+        (MetricDefinition metric, double? min, double? max) = expectation.Limit;
+        return MissedPrefix + metric.Name + FormatBound("≥", min) + FormatBound("≤", max) + than;
 
         string FormatBound(string sign, double? bound)
         {
             if (bound is null) return "";
-            return expectation.AsSetLimit.IsRelative
+            return expectation.IsRelative
                 ? FormattableString.Invariant($"{sign}{100 * bound:0.####}%")
                 : FormattableString.Invariant($"{sign}{bound:R}");
         }

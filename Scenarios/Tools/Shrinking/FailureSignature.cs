@@ -75,7 +75,7 @@ internal abstract record FailureSignature
         if (Expected.FirstMissedBy(scenario, run) is not { } missed) return null;
         CensoredValue? measured = missed.Limit.ValueOf(run);
         SharedSymptom? gravest = missed.Limit.SymptomsIn([run]).FirstOrDefault();
-        return new MissedExpectation(missed.Metric, MissOf(missed, measured), measured?.Censoring,
+        return new MissedExpectation(missed.Limit.Metric.Name, MissOf(missed.Limit, measured), measured?.Censoring,
             IsHalted: run.Halted is not null)
         {
             GravestSymptom = gravest?.Kind,
@@ -87,7 +87,7 @@ internal abstract record FailureSignature
     public static FailureSignature Of(Exception exception) => new Threw(
         (exception as InvariantViolation)?.Oracle ?? (exception.InnerException ?? exception).GetType().Name);
 
-    private static MissKind MissOf(Expectation expected, CensoredValue? measured)
+    private static MissKind MissOf(Limit expected, CensoredValue? measured)
     {
         if (measured is not { Value: var value }) return MissKind.Unmeasured;
         if (value < expected.Min) return MissKind.Below;

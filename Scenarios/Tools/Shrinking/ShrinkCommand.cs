@@ -92,7 +92,7 @@ internal sealed class ShrinkCommand(string inputPath, PlannedRun run, string out
         {
             RunCheck check = Expected.Check(run.Scenario, untested, amongSets)!;
             return new ScenarioException($"{run.Name} fails only on an expectation that it does not test, so there "
-                + $"is nothing to shrink: {untested.Metric} {Expected.FormatMiss(untested, check)}");
+                + $"is nothing to shrink: {untested.Limit.Metric.Name} {Expected.FormatMiss(untested, check)}");
         }
 
         return new ScenarioException($"{run.Name} does not fail, so there is nothing to shrink: "

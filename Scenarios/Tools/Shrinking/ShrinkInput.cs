@@ -79,7 +79,7 @@ internal static class ShrinkInput
     /// <summary>Whether the run has an expectation's metric. If not, the expectation is meant for other sets, and would
     /// make the standalone scenario invalid.</summary>
     private static bool CanMeasure(PlannedRun run, YamlMapping expectation) =>
-        MetricCatalogue.UnmetRequirement(ExpectationFormat.Section.Read(expectation).Limit.Metric, run.Spec) is null;
+        MetricCatalogue.UnmetRequirement(LimitFormat.Expectation.Read(expectation).Limit.Metric, run.Spec) is null;
 
     /// <summary>
     /// Converts one arm (compared alternative) of an upgrade study to a plain scenario, in which a halt is a failure.

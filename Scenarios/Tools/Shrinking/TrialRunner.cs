@@ -171,7 +171,7 @@ internal sealed record Attempt(YamlMapping Scenario, PlannedRun Run, TrialOutcom
 
     private string DescribeMissedExpectation(Measurement run)
     {
-        Expectation missed = Expected.FirstMissedBy(Run.Scenario, run)!;
+        WrittenBound missed = Expected.FirstMissedBy(Run.Scenario, run)!;
         string line = Expected.DescribeMisses(Run.Scenario with { Expectations = [missed] }, [run])[0];
         return line[$"{missed.At}: ".Length..];
     }

@@ -69,7 +69,7 @@ internal sealed class TrialRuns
         ILookup<(string Set, ulong Seed), PlannedRun> plan = Plan.Of(file, checksInvariants)
             .ToLookup(run => (run.Set.Name, run.Spec.Seed));
         // Also simulate the baseline set and the sets that `limits` compare with; these runs are mostly cached.
-        string[] referenceSets = [.. tuned.Scenario.Limits.Select(limit => limit.Than?.Text).OfType<string>()
+        string[] referenceSets = [.. tuned.Scenario.Limits.Select(limit => limit.Than).OfType<string>()
             .Append(tuned.Scenario.Sets[0].Name).Distinct()];
         Simulate(file, [.. wanted.Concat(referenceSets.SelectMany(set => seeds.Select(seed => (set, seed))))
             .SelectMany(entry => plan[entry]).Where(run => !resultsByRunId.ContainsKey(run.Id))
@@ -180,9 +180,8 @@ internal sealed class TrialRuns
     }
 
     private static bool ViolatesLimit(
-        WrittenLimit limit, PlannedRun run, Measurement measured, Func<string, Scenario, Measurement?> findResult)
+        Bound bound, PlannedRun run, Measurement measured, Func<string, Scenario, Measurement?> findResult)
     {
-        SetLimit bound = limit.AsSetLimit;
         if (!bound.Judges(run.Set.Name, run.Scenario.Condition)) return false;
         Measurement? reference = bound.Than is { } than ? findResult(than, run.Scenario) : null;
         return BoundJudge.ForLimits.Judge(bound, run.Key, measured, reference).Fails;

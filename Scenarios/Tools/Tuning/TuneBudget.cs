@@ -87,7 +87,7 @@ internal sealed record TuneBudget(Scenario Scenario)
     /// The number of parameter sets, besides the baseline, that the scenario's <c>limits</c> name as references. They
     /// run with every seed of the search.
     /// </summary>
-    internal int ReferenceSetCount => Scenario.Limits.Select(limit => limit.Than?.Text).OfType<string>()
+    internal int ReferenceSetCount => Scenario.Limits.Select(limit => limit.Than).OfType<string>()
         .Except([Scenario.Sets[0].Name]).Count();
 
     /// <summary>

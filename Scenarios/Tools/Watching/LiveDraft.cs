@@ -78,7 +78,7 @@ internal sealed record LiveDraft(
     public string HashInputs(Func<PlannedRun, string> hashRun) => Hash(
     [
         .. Plan.Select(hashRun).Distinct().Order(StringComparer.Ordinal), .. Scenario.Criteria.Decides,
-        .. Scenario.Limits.Select(limit => limit.AsSetLimit.Text),
+        .. Scenario.Limits.Select(limit => limit.Text),
         .. Scenario.Criteria.Margins.Select(margin => FormattableString.Invariant($"{margin.Key} {margin.Value}")),
     ]);
 

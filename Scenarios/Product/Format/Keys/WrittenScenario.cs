@@ -11,7 +11,7 @@ namespace FlowSim.Scenarios.Format;
 internal sealed record WrittenScenario(
     YamlScalar NameAt, SourcePosition At, string Question, YamlScalar Profile, YamlMapping Model,
     IReadOnlyList<ulong> Seeds, RunLength Length, ulong? WarmupViews, SourcePosition WarmupAt,
-    IReadOnlyList<WrittenSet> Sets, IReadOnlyList<Expectation> Expectations, IReadOnlyList<WrittenFault> Faults,
+    IReadOnlyList<WrittenSet> Sets, IReadOnlyList<WrittenBound> Expectations, IReadOnlyList<WrittenFault> Faults,
     IReadOnlyList<WrittenByzantine> Liars)
 {
     public required SourcePosition QuestionAt { get; init; }
@@ -41,7 +41,7 @@ internal sealed record WrittenScenario(
     internal IReadOnlyList<string> CommaNotes { get; init; } = [];
 
     /// <summary>Constraints that disqualify sets.</summary>
-    public required IReadOnlyList<WrittenLimit> Limits { get; init; }
+    public required IReadOnlyList<WrittenBound> Limits { get; init; }
 
     /// <summary>Conditions under which every set also runs, one at a time.</summary>
     public required IReadOnlyList<ModelVariant> Conditions { get; init; }

@@ -189,7 +189,7 @@ public sealed record Scenario
     /// <summary>Initial views excluded from means.</summary>
     public required ulong WarmupViews { get; init; }
 
-    internal IReadOnlyList<Expectation> Expectations { get; init; } = [];
+    internal IReadOnlyList<WrittenBound> Expectations { get; init; } = [];
 
     internal int Format { get; init; }
 
@@ -251,7 +251,7 @@ public sealed record Scenario
     internal IReadOnlyList<string> SkippedRules { get; init; } = [];
 
     /// <summary>Constraints that disqualify sets.</summary>
-    internal IReadOnlyList<WrittenLimit> Limits { get; init; } = [];
+    internal IReadOnlyList<WrittenBound> Limits { get; init; } = [];
 
     /// <summary>The primary metrics and equivalence margins.</summary>
     internal Criteria Criteria
@@ -288,17 +288,16 @@ public sealed record Scenario
     /// <summary>The metrics in periods that runs measure only because this scenario names them.</summary>
     internal string[] RequestedPeriods =>
     [
-        .. Bounds.Concat(Map is null ? [] : [Map.Map.Outcome])
+        .. Bounds.Select(bound => bound.Limit).Concat(Map is null ? [] : [Map.Map.Outcome])
             .Concat((Grid?.Grid.Scoreboard ?? []).SelectMany(criterion => criterion.All, (_, met) => met.Outcome))
             .SelectMany(limit => limit.ListNeededMetrics(), (_, metric) => metric.Name).Union(Criteria.Decides)
             .Where(Analysis.Metrics.RequestedPeriods.Contains).Order(StringComparer.Ordinal),
     ];
 
     /// <summary>The bounds of <c>expect</c> and <c>limits</c>.</summary>
-    internal IEnumerable<Limit> Bounds =>
-        Expectations.Select(expectation => expectation.Limit).Concat(Limits.Select(limit => limit.Limit));
+    internal IEnumerable<WrittenBound> Bounds => Expectations.Concat(Limits);
 
-    internal IEnumerable<MetricDefinition> BoundedMetrics => Bounds.Select(bound => bound.Metric);
+    internal IEnumerable<MetricDefinition> BoundedMetrics => Bounds.Select(bound => bound.Limit.Metric);
 
     private static string SealingLostName => Analysis.Divergence.DivergenceMetrics.SealingDowntime.Name;
 

@@ -32,13 +32,13 @@ internal sealed class SweepLines
 
     /// <summary>A bound with the sets that it judges, if it names a line.</summary>
     /// <exception cref="ScenarioException">It would judge none.</exception>
-    public WrittenLimit WithPairs(WrittenLimit bound)
+    public WrittenBound WithPairs(WrittenBound bound)
     {
-        if (FindPairs(bound.Set?.Text, bound.Than?.Text) is not { } pairs) return bound;
+        if (FindPairs(bound.Set, bound.Than) is not { } pairs) return bound;
         if (pairs is [])
-            throw bound.Than!.At.Error($"no other set is compared with '{bound.Than.Text}' at a level of the sweep; "
+            throw bound.ThanAt!.Value.Error($"no other set is compared with '{bound.Than}' at a level of the sweep; "
                 + "name another under 'set' or 'than'");
-        return bound with { Pairs = pairs.ToDictionary() };
+        return bound with { ReferenceBySet = pairs.ToDictionary() };
     }
 
     /// <summary>

@@ -15,7 +15,8 @@ internal static class ActivationRules
         if (run.Spec is not { Upgrade: { } upgrade, Protocol: { } protocol, Nodes: var nodes }
             || TimingRules.WarnOfRejections(run).Any()) yield break;
         // No warning if the scenario expects nodes to exit as outdated.
-        if (run.Scenario.Expectations.Any(expected => expected is { Metric: "outdated-stops", Min: > 0 })) yield break;
+        if (run.Scenario.Expectations.Any(expected => expected.Limit is { Metric.Name: "outdated-stops", Min: > 0 }))
+            yield break;
         foreach (Activation activation in Activations(protocol, upgrade.Strategy))
         {
             if (upgrade.Images

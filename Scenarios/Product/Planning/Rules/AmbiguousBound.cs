@@ -12,7 +12,7 @@ namespace FlowSim.Scenarios.Planning;
 /// is a plain <c>5%</c> for a metric that is itself a share: that is read as percentage points, but may mean 5 % of the
 /// reference's value. All warnings on one bound suggest the same entry, which corrects both.</remarks>
 /// <param name="siblings">All entries under the bound's key.</param>
-internal sealed class AmbiguousBound(WrittenLimit bound, IReadOnlyList<WrittenLimit> siblings)
+internal sealed class AmbiguousBound(WrittenBound bound, IReadOnlyList<WrittenBound> siblings)
 {
     private const string Min = "min", Max = "max";
 
@@ -50,16 +50,16 @@ internal sealed class AmbiguousBound(WrittenLimit bound, IReadOnlyList<WrittenLi
         AmbiguousEnd is not null && bound.Ends.All(end => end.IsZero || end.IsOpen || IsPlainPercentage(end));
 
     /// <summary>Copies the bounds under one key, and sets the warnings of those that have <c>than</c>.</summary>
-    public static WrittenLimit[] AddWarnings(IReadOnlyList<WrittenLimit> bounds) => [.. bounds.Select(entry =>
+    public static WrittenBound[] AddWarnings(IReadOnlyList<WrittenBound> bounds) => [.. bounds.Select(entry =>
         entry.Than is null ? entry : entry with { Warnings = [.. new AmbiguousBound(entry, bounds).Warnings()] })];
 
     /// <summary>Warns of each ambiguous bound before any run is simulated.</summary>
     public static IEnumerable<Note> Notes(Scenario scenario) =>
-        from entry in scenario.Expectations.Select(expected => expected.Written!).Concat(scenario.Limits)
+        from entry in scenario.Bounds
             // A variant shares its bounds with the base case, which already has the warning.
         where scenario.Variant is null
         from warning in entry.Warnings.Take(1)
-        let subject = FormattableString.Invariant($"the bound in line {entry.At.Line}")
+        let subject = FormattableString.Invariant($"the bound in line {entry.Source.At.Line}")
         select new Note(subject, $"{subject} cannot be judged, as {warning.Message}");
 
     private static bool IsPlainPercentage(BoundEnd end) =>
@@ -86,20 +86,20 @@ internal sealed class AmbiguousBound(WrittenLimit bound, IReadOnlyList<WrittenLi
     private BoundWarning Warning(string cause, string reason, string? literal)
     {
         string entry =
-            BlockText.FormatInline(bound.Source! with { Entries = [.. bound.Source.Entries.Select(CorrectEntry)] });
+            BlockText.FormatInline(bound.Source with { Entries = [.. bound.Source.Entries.Select(CorrectEntry)] });
         string remedy = literal is null ? $"write {entry}" : $"write {entry}, or {literal}";
         return new BoundWarning(cause, [entry]) { Reason = reason, Remedy = remedy };
     }
 
     /// <summary>Whether another entry bounds one side of the same change, in at least the same sets and conditions.
     /// </summary>
-    private bool CoversSide(WrittenLimit other, string side)
+    private bool CoversSide(WrittenBound other, string side)
     {
-        if (other.Limit.Metric != metric || other.Than?.Text != bound.Than!.Text) return false;
+        if (other.Limit.Metric != metric || other.Than != bound.Than) return false;
         // Without a set or a list of conditions, an entry applies to all of them.
-        if (other.Set is not null && other.Set.Text != bound.Set?.Text) return false;
+        if (other.Set is not null && other.Set != bound.Set) return false;
         bool coversConditions =
-            other.In is [] || (bound.In is not [] && bound.In.All(name => other.AsSetLimit.AppliesUnder(name.Text)));
+            other.Conditions is [] || (bound.Conditions is not [] && bound.Conditions.All(other.AppliesUnder));
         return coversConditions && (side is Min ? other.Limit.Min : other.Limit.Max) is not null;
     }
 

@@ -43,7 +43,7 @@ internal static class BoundRules
     {
         foreach (var limit in scenario.Limits.Where(limit => !limit.IsRelative))
             yield return ("limit", limit.At, limit.Limit, IsOfDifference: limit.Than is not null);
-        foreach (var expected in scenario.Expectations.Where(expected => !expected.AsSetLimit.IsRelative))
+        foreach (var expected in scenario.Expectations.Where(expected => !expected.IsRelative))
             yield return ("expectation", expected.At, expected.Limit, IsOfDifference: expected.Than is not null);
         if (scenario.Map?.Map is { } map) yield return ("outcome", map.OutcomeAt, map.Outcome, IsOfDifference: false);
         foreach (var condition in (scenario.Grid?.Grid.Scoreboard ?? []).SelectMany(criterion => criterion.All))

@@ -61,8 +61,7 @@ internal static class DefaultWarmup
     /// include events in the warm-up, which then need no warning.</summary>
     private static bool JudgesOnlyPeriods(Scenario scenario) => scenario.Criteria is { Decides.Count: > 0 } criteria
         && criteria.Decides.All(metric => RunPeriods.IsMetricByPeriod(metric) || criteria.RanksByPeriod(metric))
-        && scenario.Expectations.Select(expectation => expectation.Limit)
-            .Concat(scenario.Limits.Select(writtenLimit => writtenLimit.Limit))
+        && scenario.Bounds.Select(bound => bound.Limit)
             .All(limit => RunPeriods.IsMetricByPeriod(limit.Metric.Name) || limit.IsOnSymptoms());
 
     private static IEnumerable<Disturbance> FirstLoadStep(WrittenPipeline? pipeline) =>

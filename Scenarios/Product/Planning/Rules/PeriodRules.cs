@@ -11,7 +11,7 @@ internal static class PeriodRules
     /// <summary>How long runs without a <c>duration</c> must last; zero without written periods. A period without an
     /// end gets at least two minutes.</summary>
     public static SimDuration FindNeededLength(WrittenScenario written) =>
-        ListMetrics(written.Decides, written.Expectations, written.Limits, written.Map, written.Grid)
+        ListMetrics(written.Decides, written.Expectations.Concat(written.Limits), written.Map, written.Grid)
             .Select(entry => FindEnd(entry.Metric, openSeconds: SecondRange.WindowSeconds))
             .Append(SimTime.Zero).Max()!.Value - SimTime.Zero;
 
@@ -65,15 +65,13 @@ internal static class PeriodRules
         RequestedPeriods.TailOf(RequestedPeriods.WholeRunOf(metric.Name)!);
 
     private static IEnumerable<(SourcePosition At, MetricDefinition Metric)> ListMetrics(Scenario scenario) =>
-        ListMetrics(scenario.Decides, scenario.Expectations, scenario.Limits, scenario.Map?.Map, scenario.Grid?.Grid);
+        ListMetrics(scenario.Decides, scenario.Bounds, scenario.Map?.Map, scenario.Grid?.Grid);
 
     private static IEnumerable<(SourcePosition At, MetricDefinition Metric)> ListMetrics(
-        IEnumerable<YamlScalar> decides, IEnumerable<Expectation> expectations, IEnumerable<WrittenLimit> limits,
-        WrittenMap? map, WrittenGrid? grid)
+        IEnumerable<YamlScalar> decides, IEnumerable<WrittenBound> bounds, WrittenMap? map, WrittenGrid? grid)
     {
         foreach (YamlScalar name in decides) yield return (name.At, MetricCatalogue.Named(name.Text));
-        foreach (Expectation expected in expectations) yield return (expected.At, expected.Limit.Metric);
-        foreach (WrittenLimit limit in limits) yield return (limit.At, limit.Limit.Metric);
+        foreach (WrittenBound bound in bounds) yield return (bound.At, bound.Limit.Metric);
         if (map is not null) yield return (map.OutcomeAt, map.Outcome.Metric);
         foreach (WrittenCondition condition in (grid?.Scoreboard ?? []).SelectMany(criterion => criterion.All))
             yield return (condition.Case.At, condition.Outcome.Metric);

@@ -54,13 +54,12 @@ internal static class QuestionRules
         if (!scenario.IsArmStudy || !scenario.ComparesSets || !scenario.MeasuresDowntime)
             throw at.Error($"'chance' weights the '{downtime.Name}' of an 'upgrade-study' with 'recovery: runbook' and "
                 + "without 'rare-cause'; write such a study, or remove 'chance'");
-        if (scenario.Expectations.FirstOrDefault(entry => entry.Metric.Equals(downtime.Name, Ordinal)) is { } expected)
+        if (scenario.Expectations.FirstOrDefault(entry => entry.Limit.Metric == downtime) is { } expected)
             throw expected.At.Error($"with a 'chance', '{downtime.Name}' is a sum over several runs, and 'expect' "
                 + "tests single runs; write it under 'limits', or expect 'sealing-lost'");
-        foreach (WrittenLimit limit in scenario.Limits.Where(entry => entry.Limit.Metric == downtime))
+        foreach (WrittenBound limit in scenario.Limits.Where(entry => entry.Limit.Metric == downtime))
         {
-            SetLimit bound = limit.AsSetLimit;
-            if (bound.Conditions.Count > 0 && scenario.Chances.All.Any(chance => bound.AppliesUnder(chance.Condition)))
+            if (limit.Conditions.Count > 0 && scenario.Chances.All.Any(chance => limit.AppliesUnder(chance.Condition)))
                 throw limit.At.Error($"'{downtime.Name}' includes every condition with a 'chance'; remove 'in'");
         }
     }
@@ -115,21 +114,20 @@ internal static class QuestionRules
         string limitAdvice = scenario.Conditions.Count == 0
             ? OtherMetricAdvice
             : $"list under 'in' only the conditions where it can, or {OtherMetricAdvice}";
-        foreach (WrittenLimit limit in scenario.Limits
-            .Where(limit => limit.AsSetLimit.AppliesUnder(scenario.Condition)))
-            RejectUnmeasured(limit.At, limit.Limit.Metric, RunsJudgedBy(limit.AsSetLimit), limitAdvice);
+        foreach (WrittenBound limit in scenario.Limits.Where(limit => limit.AppliesUnder(scenario.Condition)))
+            RejectUnmeasured(limit.At, limit.Limit.Metric, RunsJudgedBy(limit), limitAdvice);
         // An assumption that removes a metric leaves its expectation unknown, and must not stop a sensitivity analysis.
         // Nor does a condition make the file invalid, unless the expectation names it.
         bool variesAssumption = scenario.Origin.Alternatives.Any();
         bool isBaseCase = scenario.Condition is VariantComparison.BaseCase;
-        IEnumerable<Expectation> expectations = scenario.Expectations.Where(expected => !variesAssumption
-            && (expected.HasConditions || isBaseCase) && expected.AsSetLimit.AppliesUnder(scenario.Condition));
-        foreach (Expectation expected in expectations)
+        IEnumerable<WrittenBound> expectations = scenario.Expectations.Where(expected => !variesAssumption
+            && (expected.HasConditions || isBaseCase) && expected.AppliesUnder(scenario.Condition));
+        foreach (WrittenBound expected in expectations)
         {
             RejectUnpaired(expected, scenario);
             // Files of format 1 accepted such expectations, and must still open.
             if (ScenarioMigration.MayExpectUnmeasuredMetrics(scenario)) continue;
-            RejectUnmeasured(expected.At, expected.Limit.Metric, RunsJudgedBy(expected.AsSetLimit));
+            RejectUnmeasured(expected.At, expected.Limit.Metric, RunsJudgedBy(expected));
             if (expected.Than is { } reference) RejectUnmeasured(expected.At, expected.Limit.Metric, RunsOf(reference));
         }
 
@@ -146,7 +144,7 @@ internal static class QuestionRules
         }
 
         // A bound has pairs if it names a line of a sweep, which consists of several sets.
-        PlannedRun[] RunsJudgedBy(SetLimit bound) =>
+        PlannedRun[] RunsJudgedBy(Bound bound) =>
             bound.ReferenceBySet is null ? RunsOf(bound.Set) : [.. runs.Where(run => bound.AppliesTo(run.Set.Name))];
 
         PlannedRun[] RunsOf(string? set) => [.. runs.Where(run => set is null || IsInSet(run, set))];
@@ -154,14 +152,13 @@ internal static class QuestionRules
 
     /// <summary>Rejects a <c>than</c> that has no second set to compare, because that expectation would pass without a
     /// test.</summary>
-    private static void RejectUnpaired(Expectation expected, Scenario scenario)
+    private static void RejectUnpaired(WrittenBound expected, Scenario scenario)
     {
-        if (expected.Written?.Than is not { } reference) return;
+        if (expected.ThanAt is not { } thanAt) return;
         if (scenario is { Sets.Count: 1, Tune: null })
-            throw reference.At.Error("'than' needs a second set to compare; add one under 'sets', or remove 'than'");
+            throw thanAt.Error("'than' needs a second set to compare; add one under 'sets', or remove 'than'");
         if (!scenario.ComparesSets)
-            throw reference.At
-                .Error("'than' needs paired runs, which this kind of study lacks; bound the metric itself");
+            throw thanAt.Error("'than' needs paired runs, which this kind of study lacks; bound the metric itself");
     }
 
     private static void RejectUnmeasured(SourcePosition at, MetricDefinition metric,
@@ -204,7 +201,7 @@ internal static class QuestionRules
     /// <summary>Warns if there are too few seeds to test the limits.</summary>
     public static IEnumerable<Note> WarnOfFewSeeds(Scenario scenario)
     {
-        if (scenario.Limits.Any(limit => !limit.AsSetLimit.ForbidsSymptoms) && scenario.Seeds.Count < Median.MinRuns)
+        if (scenario.Limits.Any(limit => !limit.ForbidsSymptoms) && scenario.Seeds.Count < Median.MinRuns)
             yield return new Note("few seeds", "too few seeds to test whether a set meets the limits; "
                 + FormattableString.Invariant($"use at least {Median.MinRuns}"));
     }

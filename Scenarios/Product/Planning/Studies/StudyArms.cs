@@ -64,8 +64,8 @@ internal static class StudyArms
         IReadOnlyList<StudyArm> arms)
     {
         var sweepLines = SweepLines.Of(arms);
-        WrittenLimit[] expected = [.. text.Expectations.Select(expectation => ResolveSetNames(expectation.Written!))];
-        WrittenLimit[] limits = [.. text.Limits.Select(ResolveSetNames)];
+        WrittenBound[] expected = [.. text.Expectations.Select(ResolveSetNames)];
+        WrittenBound[] limits = [.. text.Limits.Select(ResolveSetNames)];
         if (arms.Count == 1 && text.Challenge is [{ At: var challengePosition }, ..])
             throw challengePosition.Error("'challenge' needs a verdict to test: at least two sets or strategies");
         return expanded with
@@ -75,12 +75,12 @@ internal static class StudyArms
             Conditions = text.Conditions,
             Assumed = text.Assumed,
             Challenge = text.Challenge,
-            Expectations = [.. expected.Select(Expectation.Of)],
+            Expectations = expected,
             Limits = limits,
         };
 
         // Checks the bound with labels, which error messages show, and then replaces them with set names.
-        WrittenLimit ResolveSetNames(WrittenLimit bound)
+        WrittenBound ResolveSetNames(WrittenBound bound)
         {
             bound.WithSetsRenamed(LabelOf).Check(text, [.. sweepLines.Names, .. arms.Select(arm => arm.Label)]);
             return sweepLines.WithPairs(bound.WithSetsRenamed(name => FindSet(name, arms)));

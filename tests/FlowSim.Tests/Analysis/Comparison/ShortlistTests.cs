@@ -14,7 +14,7 @@ public sealed class ShortlistTests
     [Test]
     public void A_set_is_out_where_its_interval_lies_beyond_a_limit_and_open_where_it_holds_it()
     {
-        var limits = (SetLimit[])[new(new Limit(Metric, null, 2), null, [])];
+        var limits = (Bound[])[new(new Limit(Metric, null, 2), null, [])];
         Shortlist list = Shortlist.Of(limits, [Calm]);
         Assert.That(list.Sets.Select(set => (set.Set, set.MeetsAllLimits, set.IsRuledOut)),
             Is.EqualTo(new[] { ("slow", false, true), ("middle", false, false), ("fast", true, false) }));
@@ -30,7 +30,7 @@ public sealed class ShortlistTests
 
         static string[] Out(params string[] conditions)
         {
-            var limits = (SetLimit[])[new(new Limit(Metric, null, 2.1), null, conditions)];
+            var limits = (Bound[])[new(new Limit(Metric, null, 2.1), null, conditions)];
             return [.. Shortlist.Of(limits, [Calm, Storm]).Sets
                 .Where(set => set.IsRuledOut).Select(set => set.Set)];
         }
@@ -40,7 +40,7 @@ public sealed class ShortlistTests
     public void The_answer_is_the_best_set_within_the_limits()
     {
         Criteria criteria = Criteria.Default with { Decides = ["lost-views"] };
-        var limits = (SetLimit[])[new(new Limit(MetricCatalogue.Named("lost-views"), 10, null), null, [])];
+        var limits = (Bound[])[new(new Limit(MetricCatalogue.Named("lost-views"), 10, null), null, [])];
         VariantRuns calm = new("calm",
             [.. from set in ((string, double)[])[("none", 0), ("some", 20), ("many", 40)]
                 from seed in Enumerable.Range(0, 10)
@@ -58,11 +58,11 @@ public sealed class ShortlistTests
     [Test]
     public void A_limit_can_be_on_the_difference_from_a_set()
     {
-        var limit = new SetLimit(new Limit(Metric, null, -0.5), "slow", []);
+        var limit = new Bound(new Limit(Metric, null, -0.5), "slow", []);
         Shortlist list = Shortlist.Of([limit], [Storm]);
         Assert.That(list.Sets.Select(set => set.MeetsAllLimits), Has.All.True);
         Assert.That(limit.Text, Is.EqualTo("mean-view-time − that of slow ≤ -0.5 s"));
-        Breach breach = new SetLimit(new Limit(Metric, 0, null), "slow", []).FindBreach("fast", Storm)!;
+        Breach breach = new Bound(new Limit(Metric, 0, null), "slow", []).FindBreach("fast", Storm)!;
         Assert.That((breach.IsSignificant, breach.Figure!.Value), Is.EqualTo((true, -1.0)).Within(1e-9));
     }
 

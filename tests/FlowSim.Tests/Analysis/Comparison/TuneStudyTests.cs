@@ -7,7 +7,7 @@ public sealed class TuneStudyTests
     private const string Timeouts = "local-timeouts";
     private const string EpochEnd = "epoch-end-error";
 
-    private static readonly SetLimit Limit = new(new Limit(MetricCatalogue.Named(Timeouts), null, 400), null, []);
+    private static readonly Bound Limit = new(new Limit(MetricCatalogue.Named(Timeouts), null, 400), null, []);
     private static readonly ChangedParameter Flag =
         new("hotstuff-min-timeout", "900ms", "1045ms", NeedsRelease: false);
     private static readonly ChangedParameter Constant = new("KI", "0.06", "0.6", NeedsRelease: true);

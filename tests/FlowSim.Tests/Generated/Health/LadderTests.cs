@@ -119,7 +119,7 @@ public sealed partial class LadderTests
 
     /// <summary>The bounds that a run misses by more than chance, on the plain name and the whole run.
     /// </summary>
-    private static IEnumerable<SetLimit> BoundsJustMissed(MetricDefinition metric, Measurement run)
+    private static IEnumerable<Bound> BoundsJustMissed(MetricDefinition metric, Measurement run)
     {
         if (metric.Criterion.IsHigherGood is not { } isHigherGood) yield break;
         if (metric.Criterion.Preferred is PreferredDirection.Zero) yield break;
@@ -130,12 +130,12 @@ public sealed partial class LadderTests
         // A worse harm may turn one kind of symptom into another, but not into none.
         if (metric == HealthObserver.Symptoms) gap = value;
         Limit limit = isHigherGood ? new(metric, value + gap, null) : new(metric, null, value - gap);
-        SetLimit bound = new(limit, Than: null, Conditions: []);
+        Bound bound = new(limit, Than: null, Conditions: []);
         yield return bound;
         if (PeriodMetrics.HasPeriods(metric.Name))
             yield return bound with { Limit = limit with { CoversWholeRun = true } };
     }
 
-    private static BoundVerdict Judge(SetLimit bound, Measurement run) =>
+    private static BoundVerdict Judge(Bound bound, Measurement run) =>
         new BoundJudge(IsExpectation: true).Judge(bound, run.Key, run).Verdict;
 }

@@ -52,7 +52,7 @@ public sealed class TypedInputTests
     {
         Scenario scenario = Written.Load(Written.Good.Replace(": one", $": {typed}")
             + $"\n    limits: [ {{ metric: finality-p50, max: 1s, than: {typed} }} ]").Scenarios[0];
-        Assert.That(new[] { scenario.Sets[0].Name, scenario.Expectations[0].Set, scenario.Limits[0].Than!.Text },
+        Assert.That(new[] { scenario.Sets[0].Name, scenario.Expectations[0].Set, scenario.Limits[0].Than },
             Is.All.EqualTo(name));
     }
 

@@ -48,10 +48,9 @@ internal static class CommitteeFormat
         if (committees.Count == 0) return;
         if (scenario.Challenge is [var challenge, ..])
             throw challenge.At.Error($"'challenge' needs a verdict to test, but {WhyUnpaired}; remove it");
-        IEnumerable<WrittenLimit?> bounds = scenario.Expectations.Select(expectation => expectation.Written)
-            .Concat(scenario.Limits);
-        if (bounds.Select(bound => bound?.Than).OfType<YamlScalar>().FirstOrDefault() is { } than)
-            throw than.At.Error($"'than' limits a paired difference, but {WhyUnpaired}; limit the metric itself");
+        IEnumerable<WrittenBound> bounds = scenario.Expectations.Concat(scenario.Limits);
+        if (bounds.FirstOrDefault(bound => bound.Than is not null) is { ThanAt: { } thanAt })
+            throw thanAt.Error($"'than' limits a paired difference, but {WhyUnpaired}; limit the metric itself");
     }
 
     /// <summary>Refuses a command that needs paired runs if the node counts differ.</summary>

@@ -51,18 +51,25 @@ internal static class LimitFormat
     /// <summary>The keys of an entry under <c>limits</c> or <c>expect</c>.</summary>
     internal static readonly IReadOnlyList<Field> BoundFields = [MetricName, .. EndFields, Set, Than, In];
 
-    public static readonly Field<IReadOnlyList<WrittenLimit>> Limits = new("limits", Applies.Always,
-        new ListShape<WrittenLimit>("a list of limits",
-            new Section<WrittenLimit>("a limit", BoundFields, section => ReadBound(section, "a limit")), 0, 100),
+    public static readonly Field<IReadOnlyList<WrittenBound>> Limits = new("limits", Applies.Always,
+        new ListShape<WrittenBound>("a list of limits",
+            new Section<WrittenBound>("a limit", BoundFields, section => ReadBound(section, "a limit")), 0, 100),
         "Constraints that rule out parameter sets: [ { metric: epoch-end-error, within: 1s } ]. The answer names the "
         + "best remaining set.");
+
+    /// <summary>An entry of <c>expect</c>. Messages point at its set, if it names one.</summary>
+    public static readonly Section<WrittenBound> Expectation = new("an expectation", BoundFields, section =>
+    {
+        WrittenBound bound = ReadBound(section, "an expectation");
+        return bound with { At = bound.SetAt ?? bound.At };
+    });
 
     /// <summary>Builds a limit from its <c>metric</c>, <c>within</c>, <c>min</c> and <c>max</c> keys.</summary>
     public static Limit Read(SectionReader section) =>
         ReadRange(section, MetricCatalogue.Named(section.Get(MetricName)), "an outcome").WithWorstSide();
 
     /// <summary>Reads an entry of <c>limits</c> or <c>expect</c>.</summary>
-    internal static WrittenLimit ReadBound(SectionReader section, string entryName)
+    private static WrittenBound ReadBound(SectionReader section, string entryName)
     {
         MetricDefinition metric = MetricCatalogue.Named(section.Get(MetricName));
         YamlMapping source = section.Only(BoundFields);
@@ -75,14 +82,16 @@ internal static class LimitFormat
         foreach (BoundEnd end in ends) amounts = amounts.With(end.Key, end.IsOpen ? null : end.Amount);
         MetricDefinition inUnitOfBound = isRelative ? metric with { Unit = "share" } : metric;
         Limit range = ReadRange(new SectionReader(amounts), inUnitOfBound, entryName);
-        return new WrittenLimit((range with { Metric = metric }).WithWorstSide(), section.At,
-            section.GetOrDefault(Than, null!), section.GetOrDefault(In, []))
+        YamlScalar? than = section.GetOrDefault(Than, null!);
+        IReadOnlyList<YamlScalar> conditions = section.GetOrDefault(In, []);
+        return new WrittenBound((range with { Metric = metric }).WithWorstSide(), than?.Text,
+            [.. conditions.Select(name => name.Text)], source)
         {
-            Set = section.Has(Set)
-                ? Scalars.WithPosition(Scalars.SetName).Read(section.Node(Set)!) with { Text = section.Get(Set) }
-                : null,
+            Set = section.GetOrDefault(Set, null!),
+            SetAt = section.Node(Set)?.At,
+            ThanAt = than?.At,
+            ConditionsAt = [.. conditions.Select(name => name.At)],
             IsRelative = isRelative,
-            Source = source,
             Ends = ends,
         };
     }
@@ -118,47 +127,4 @@ internal static class LimitFormat
     private static MappedShape<string, YamlScalar> LocatedName(string expected,
         Func<string, string> parse) => Scalars.WithPosition(
         new ScalarShape<string>(expected, parse, () => new JsonObject { ["type"] = "string" }));
-}
-
-/// <summary>A bound that a set must meet; otherwise the scenario fails.</summary>
-/// <param name="Metric">One of <see cref="MetricCatalogue.All"/>.</param>
-/// <param name="Set">The parameter set, or null for all.</param>
-/// <param name="Min">Smallest value allowed, if bounded.</param>
-/// <param name="Max">Largest value allowed, if bounded.</param>
-internal sealed record Expectation(SourcePosition At, string Metric, string? Set, double? Min, double? Max)
-{
-    internal Limit Limit =>
-        new(MetricCatalogue.Named(Metric), Min, Max) { CoversWholeRun = Written?.Limit.CoversWholeRun is true };
-
-    /// <summary>The entry as it was parsed; null if the expectation was created in code.</summary>
-    internal WrittenLimit? Written { get; private init; }
-
-    internal string? Than => Written?.Than?.Text;
-
-    /// <summary>Conditions under which it is not checked, as the metric is already a weighted sum over them.</summary>
-    internal IReadOnlyList<string> NotIn { get; init; } = [];
-
-    internal SetLimit AsSetLimit
-    {
-        get
-        {
-            SetLimit basis = Written?.AsSetLimit ?? new(Limit, Than: null, Conditions: []);
-            return basis with { Limit = Limit, Set = Set, ExcludedConditions = NotIn };
-        }
-    }
-
-    /// <summary>Whether <c>in</c> is written.</summary>
-    internal bool HasConditions => Written?.HasConditions is true;
-
-    internal static Expectation Of(WrittenLimit bound) =>
-        new(bound.Set?.At ?? bound.At, bound.Limit.Metric.Name, bound.Set?.Text, bound.Limit.Min, bound.Limit.Max)
-        { Written = bound };
-}
-
-/// <summary>An entry of <c>expect</c>.</summary>
-internal static class ExpectationFormat
-{
-    public static readonly Section<Expectation> Section =
-        new("an expectation", LimitFormat.BoundFields,
-            section => Expectation.Of(LimitFormat.ReadBound(section, "an expectation")));
 }

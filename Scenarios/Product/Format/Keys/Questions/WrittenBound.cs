@@ -3,78 +3,63 @@ using FlowSim.Scenarios.Reading;
 
 namespace FlowSim.Scenarios.Format;
 
-/// <summary>A parsed entry of <c>limits</c> or <c>expect</c>.</summary>
-/// <param name="Than">The reference set, if the limit is relative.</param>
-/// <param name="In">The conditions under which it applies; empty for all.</param>
-internal sealed record WrittenLimit(Limit Limit, SourcePosition At, YamlScalar? Than, IReadOnlyList<YamlScalar> In)
+/// <summary>An entry of <c>limits</c> or <c>expect</c>: a bound, with how and where it is written.</summary>
+/// <param name="Source">The entry's YAML.</param>
+internal sealed record WrittenBound(Limit Limit, string? Than, IReadOnlyList<string> Conditions, YamlMapping Source)
+    : Bound(Limit, Than, Conditions)
 {
-    /// <summary>The only set that the limit applies to; null for all.</summary>
-    internal YamlScalar? Set { get; init; }
+    /// <summary>The position that messages give for the bound.</summary>
+    public SourcePosition At { get; init; } = Source.At;
 
-    /// <summary>If the limit names a line of a sweep: the sets that it judges, each with its reference set.</summary>
-    internal IReadOnlyDictionary<string, string?>? Pairs { get; init; }
+    /// <summary>The position of the set's name; null if it has none.</summary>
+    public SourcePosition? SetAt { get; init; }
 
-    /// <summary>Whether the difference from <see cref="Than"/> is a share of that set's value.</summary>
-    internal bool IsRelative { get; init; }
+    /// <summary>The position of the reference set's name; null if it has none.</summary>
+    public SourcePosition? ThanAt { get; init; }
 
-    /// <summary>The entry's YAML; null if the limit was created in code.</summary>
-    internal YamlMapping? Source { get; init; }
+    /// <summary>The position of each name under <c>in</c>.</summary>
+    public IReadOnlyList<SourcePosition> ConditionsAt { get; init; } = [];
 
     /// <summary>Its <c>min</c>, <c>max</c> and <c>within</c> as they are written.</summary>
-    internal IReadOnlyList<BoundEnd> Ends { get; init; } = [];
-
-    /// <summary>Why the bound is ambiguous; empty if it is not.</summary>
-    internal IReadOnlyList<BoundWarning> Warnings { get; init; } = [];
+    public IReadOnlyList<BoundEnd> Ends { get; init; } = [];
 
     /// <summary>Whether <c>in</c> is written, even as <c>all</c>.</summary>
-    internal bool HasConditions { get; } = In.Count > 0;
-
-    /// <summary>The limit in the form that the comparison of parameter sets uses.</summary>
-    internal SetLimit AsSetLimit => new(Limit, Than?.Text, [.. In.Select(condition => condition.Text)])
-    {
-        Set = Set?.Text,
-        ReferenceBySet = Pairs,
-        IsRelative = IsRelative,
-        Warnings = Warnings,
-    };
+    public bool HasConditions => ConditionsAt.Count > 0;
 
     /// <summary>The same bound with other names for its sets.</summary>
-    internal WrittenLimit WithSetsRenamed(Func<string, string> nameOf) => this with
-    {
-        Set = Set is null ? null : Set with { Text = nameOf(Set.Text) },
-        Than = Than is null ? null : Than with { Text = nameOf(Than.Text) },
-    };
+    public WrittenBound WithSetsRenamed(Func<string, string> nameOf) =>
+        this with { Set = Set is null ? null : nameOf(Set), Than = Than is null ? null : nameOf(Than) };
 
     /// <summary>Treats <c>in: all</c> as "every condition", unless a condition is named <c>all</c>.</summary>
-    internal WrittenLimit WithAllExpanded(IReadOnlyList<ModelVariant> conditions) =>
-        In is [{ Text: "all" }] && !conditions.Any(variant => variant.Name.Text is "all")
-            ? this with { In = [] } : this;
+    public WrittenBound WithAllExpanded(IReadOnlyList<ModelVariant> conditions) =>
+        Conditions is ["all"] && !conditions.Any(variant => variant.Name.Text is "all")
+            ? this with { Conditions = [] } : this;
 
     /// <summary>Rejects references to unknown sets and conditions.</summary>
     public void Check(WrittenScenario scenario) =>
         Check(scenario, [.. SweepLines.Of(scenario.Sets).Names, .. scenario.Sets.Select(set => set.Name)]);
 
     /// <summary>Rejects references to unknown sets and conditions, given the valid set names.</summary>
-    internal void Check(WrittenScenario scenario, string[] setNames)
+    public void Check(WrittenScenario scenario, string[] setNames)
     {
-        RejectUnknown("set", [.. ((YamlScalar?[])[Set, Than]).OfType<YamlScalar>()], setNames);
-        if (Than is not null && Than.Text == Set?.Text)
-            throw Than.At.Error($"'{Than.Text}' would be compared with itself; name another set under 'set' or 'than'");
-        RejectUnknown("condition", In,
-            [VariantComparison.BaseCase, .. scenario.Conditions.Select(condition => condition.Name.Text)]);
+        if (Set is not null) RejectUnknown("set", Set, SetAt!.Value, setNames);
+        if (Than is not null) RejectUnknown("set", Than, ThanAt!.Value, setNames);
+        if (ThanAt is { } thanAt && Than == Set)
+            throw thanAt.Error($"'{Than}' would be compared with itself; name another set under 'set' or 'than'");
+        string[] conditionNames =
+            [VariantComparison.BaseCase, .. scenario.Conditions.Select(condition => condition.Name.Text)];
+        foreach ((string name, SourcePosition at) in Conditions.Zip(ConditionsAt))
+            RejectUnknown("condition", name, at, conditionNames);
     }
 
-    private static void RejectUnknown(string noun, IReadOnlyList<YamlScalar> names, string[] knownNames)
+    private static void RejectUnknown(string noun, string name, SourcePosition at, string[] knownNames)
     {
-        foreach (YamlScalar name in names)
-        {
-            if (knownNames.Contains(name.Text)) continue;
-            bool meansBaseCase = knownNames.Contains(VariantComparison.BaseCase)
-                && name.Text.StartsWith("base", StringComparison.OrdinalIgnoreCase);
-            string advice = meansBaseCase
-                ? $"write '{VariantComparison.BaseCase}' for the base case"
-                : Suggestions.ListAllowed(name.Text, knownNames);
-            throw name.At.Error($"there is no {noun} '{name.Text}'; {advice}");
-        }
+        if (knownNames.Contains(name)) return;
+        bool meansBaseCase = knownNames.Contains(VariantComparison.BaseCase)
+            && name.StartsWith("base", StringComparison.OrdinalIgnoreCase);
+        string advice = meansBaseCase
+            ? $"write '{VariantComparison.BaseCase}' for the base case"
+            : Suggestions.ListAllowed(name, knownNames);
+        throw at.Error($"there is no {noun} '{name}'; {advice}");
     }
 }

@@ -78,7 +78,7 @@ public sealed class BaselineDecisionTests
             .. With(Noisy("today", 3), seed => seed % 2 == 0 ? even : odd),
             .. With(Noisy("a", 3), _ => 5), .. With(Noisy("b", 3), _ => 5), .. With(Noisy("poor", 9), _ => 5),
         ];
-        SetLimit limit = new(new Limit(MetricCatalogue.Named(Timeouts), null, 30), null, []);
+        Bound limit = new(new Limit(MetricCatalogue.Named(Timeouts), null, 30), null, []);
         var shortlist = Shortlist.Of([limit], [new VariantRuns("calm", runs)]);
         ScenarioResult result = SetEvaluation.Evaluate(Judged([P50], runs) with { Shortlist = shortlist });
 

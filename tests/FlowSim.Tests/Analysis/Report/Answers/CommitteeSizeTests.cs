@@ -99,7 +99,7 @@ public sealed class CommitteeSizeTests
             [.. DecisionTests.Runs("a", 3, _ => [(P50, 2)]), .. DecisionTests.Runs("b", 3, _ => [(P50, 2)])];
         Criteria criteria =
             Criteria.Default.WithDefaultPrimary with { Committees = [new("a", 4, ""), new("b", 7, "")] };
-        SetLimit limit = new(new Limit(MetricCatalogue.Named(P50), null, 1), null, []);
+        Bound limit = new(new Limit(MetricCatalogue.Named(P50), null, 1), null, []);
         StudyComparison comparison = StudyComparison.Of(runs, criteria) with
         {
             Shortlist = Shortlist.Of([limit], [new VariantRuns("calm", runs)]),

@@ -60,7 +60,7 @@ public sealed class DecisionLineTests
             .. Set("today", (P50, 3), (Timeouts, timeouts)),
             .. Runs("a", 10, seed => [(P50, 2), (Timeouts, seed % 2 == 0 ? 10 : 50)]),
         ];
-        SetLimit limit = new(new Limit(MetricCatalogue.Named(Timeouts), null, 30), null, []);
+        Bound limit = new(new Limit(MetricCatalogue.Named(Timeouts), null, 30), null, []);
         var shortlist = Shortlist.Of([limit], [new VariantRuns("calm", runs)]);
 
         Assert.That(FirstLine(Judged([P50], runs) with { Shortlist = shortlist }), Does.StartWith(expected));

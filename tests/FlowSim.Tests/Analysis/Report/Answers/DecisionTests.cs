@@ -137,7 +137,7 @@ public sealed class DecisionTests
     {
         Measurement[] runs = [.. Set("slow", (P50, 3), (Timeouts, 5)), .. Set("middle", (P50, 2), (Timeouts, 20)),
             .. Set("fast", (P50, 1), (Timeouts, 90))];
-        SetLimit limit = new(new Limit(MetricCatalogue.Named(Timeouts), null, most), null, []);
+        Bound limit = new(new Limit(MetricCatalogue.Named(Timeouts), null, most), null, []);
         Decision decision = Decision.Of(Judged([P50], runs) with
         {
             Shortlist = Shortlist.Of([limit], [new VariantRuns("calm", runs)]),

@@ -201,7 +201,7 @@ public sealed class EveryFindingTests
         return SetEvaluation.Evaluate(DecisionTests.Judged([P50], runs) with
         {
             Shortlist = max is null ? null : Shortlist.Of(
-                [new SetLimit(new Limit(MetricCatalogue.Named(P50), null, max), null, [])],
+                [new Bound(new Limit(MetricCatalogue.Named(P50), null, max), null, [])],
                 [new VariantRuns("calm", runs)]),
         });
     }

@@ -81,7 +81,7 @@ public sealed class ExpectedSymptomsTests
         };
         Assert.That(StateWith(older), Is.EqualTo(LimitState.Unconfirmed));
 
-        LimitState? StateWith(Measurement last) => new SetLimit(new Limit(HealthObserver.Symptoms, null, 0), null, [])
+        LimitState? StateWith(Measurement last) => new Bound(new Limit(HealthObserver.Symptoms, null, 0), null, [])
             .FindBreach(last.Key.Set, new VariantRuns(VariantComparison.BaseCase, [.. calm[..9], last])) switch
         {
             null => null,

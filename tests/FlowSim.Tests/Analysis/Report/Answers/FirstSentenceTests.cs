@@ -32,7 +32,7 @@ public sealed class FirstSentenceTests
             .. Set("a", (P50, 2), (Timeouts, 5)),
             .. Runs("noisy", 10, seed => [(P50, seed % 2 == 0 ? 1 : 4), (Timeouts, 5)]),
         ];
-        SetLimit limit = new(new Limit(MetricCatalogue.Named(Timeouts), null, 30), null, []);
+        Bound limit = new(new Limit(MetricCatalogue.Named(Timeouts), null, 30), null, []);
         ComposedAnswer said = Said(Judged([P50], runs) with
         {
             Shortlist = Shortlist.Of([limit], [new VariantRuns("calm", runs)]),
@@ -138,7 +138,7 @@ public sealed class FirstSentenceTests
     public void Without_a_primary_metric_the_limits_are_the_question()
     {
         Measurement[] runs = [.. Set("slow", (P50, 3), (Timeouts, 5)), .. Set("fast", (P50, 1), (Timeouts, 90))];
-        SetLimit limit = new(new Limit(MetricCatalogue.Named(Timeouts), null, 30), null, []);
+        Bound limit = new(new Limit(MetricCatalogue.Named(Timeouts), null, 30), null, []);
         Assert.That(Said(Judged([], runs) with
         {
             Shortlist = Shortlist.Of([limit], [new VariantRuns("calm", runs)]),

@@ -134,7 +134,7 @@ public sealed class HaltedArmTests
         return StudyComparison.Of(runs, criteria) with
         {
             Shortlist = limit is null ? null
-                : Shortlist.Of([new SetLimit(limit, null, [])], [new VariantRuns("calm", runs)]),
+                : Shortlist.Of([new Bound(limit, null, [])], [new VariantRuns("calm", runs)]),
         };
     }
 

@@ -47,7 +47,7 @@ public sealed class PrintedFigureTests
     [Test]
     public void A_label_replaces_a_set_in_a_limit_and_no_other_word()
     {
-        SetLimit limit = new(new Limit(WindowMetrics.Halted, null, 0.1), Than: "halt", Conditions: []);
+        Bound limit = new(new Limit(WindowMetrics.Halted, null, 0.1), Than: "halt", Conditions: []);
         ScenarioResult result = FindingCatalogue.EmptyResult(["halt", "other"]) with
         {
             Arms = [new StudyArm("halt", "today", "hcu")],

@@ -100,7 +100,7 @@ public sealed class RareBreachTests
         string metric, double max, string? than, Measurement[] runs, params string[] decides) =>
         Judged(decides, runs) with
         {
-            Shortlist = Shortlist.Of([new SetLimit(new Limit(MetricCatalogue.Named(metric), null, max), than, [])],
+            Shortlist = Shortlist.Of([new Bound(new Limit(MetricCatalogue.Named(metric), null, max), than, [])],
                 [new VariantRuns("calm", runs)]),
         };
 

@@ -59,7 +59,7 @@ public sealed class ReadoutTests
             .. Exact("today", (P50, 3), (Timeouts, 5)), .. Exact("a", (P50, 2), (Timeouts, 5)),
             .. Exact("fast", (P50, 1), (Timeouts, 90)),
         ];
-        SetLimit limit = new(new Limit(MetricCatalogue.Named(Timeouts), null, 30), null, []);
+        Bound limit = new(new Limit(MetricCatalogue.Named(Timeouts), null, 30), null, []);
         StudyComparison comparison =
             Judged([P50], runs) with { Shortlist = Shortlist.Of([limit], [new VariantRuns("calm", runs)]) };
         AnswerParts parts = PartsOf(comparison);
@@ -77,7 +77,7 @@ public sealed class ReadoutTests
     public void Limits_that_leave_one_set_or_none_come_first(double most, string expected, string ruledOut)
     {
         Measurement[] runs = [.. Exact("today", (P50, 3), (Timeouts, 5)), .. Exact("a", (P50, 1), (Timeouts, 90))];
-        SetLimit limit = new(new Limit(MetricCatalogue.Named(Timeouts), null, most), null, []);
+        Bound limit = new(new Limit(MetricCatalogue.Named(Timeouts), null, most), null, []);
         AnswerParts parts = PartsOf(Judged([P50], runs) with
         {
             Shortlist = Shortlist.Of([limit], [new VariantRuns("calm", runs)]),

@@ -21,7 +21,7 @@ public sealed class ShortTailTests
     [TestCase(90, 100, 6, "Missed")]
     public void A_limit_needs_enough_waits_beyond_its_quantile(int seconds, int lostViews, int most, string verdict)
     {
-        SetLimit limit = new(new Limit(ArrivalObserver.FinalP99, null, most), null, []);
+        Bound limit = new(new Limit(ArrivalObserver.FinalP99, null, most), null, []);
         SetCheck check = BoundJudge.ForLimits.Judge(limit, "a", new VariantRuns("calm", Sample(seconds, lostViews)));
         Assert.That(check.Verdict.ToString(), Is.EqualTo(verdict));
     }

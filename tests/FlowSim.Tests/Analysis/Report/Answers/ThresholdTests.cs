@@ -72,7 +72,7 @@ public sealed class ThresholdTests
             (P50, ValueOf(level)), (Lost, LostViews(level, seed)),
             (Timeouts, 1000 - 100 * ValueOf(level) + 0.001 * seed * ValueOf(level)),
         ]))];
-        SetLimit limit = new(new Limit(MetricCatalogue.Named(Lost), null, 30), null, []);
+        Bound limit = new(new Limit(MetricCatalogue.Named(Lost), null, 30), null, []);
         StudyComparison comparison = Judged([P50], runs) with
         {
             Shortlist = Shortlist.Of([limit], [new VariantRuns("calm", runs)]),

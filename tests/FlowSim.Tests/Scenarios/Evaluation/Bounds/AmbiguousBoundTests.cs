@@ -40,7 +40,7 @@ public sealed class AmbiguousBoundTests
     {
         string plain = bound.Replace('−', '-').Replace('–', '-');
         string[] both = [.. ((string[])[bound, plain])
-            .Select(text => Load(Sets, $"limits: [{{ {text}, than: a }}]").Scenarios[0].Limits[0].AsSetLimit.Text)];
+            .Select(text => Load(Sets, $"limits: [{{ {text}, than: a }}]").Scenarios[0].Limits[0].Text)];
         Assert.That(both[0], Is.EqualTo(both[1]));
     }
 
@@ -52,7 +52,7 @@ public sealed class AmbiguousBoundTests
         Scenario[] both = [.. ((string[])[warned, literal])
             .Select(bound => Load(Sets, $"limits: [{{ {bound}, than: a }}]").Scenarios[0])];
         Assert.That(both.Select(scenario => scenario.Limits[0].Warnings.Count), Is.EqualTo([1, 0]));
-        Assert.That(both[1].Limits[0].AsSetLimit.Text, Is.EqualTo(both[0].Limits[0].AsSetLimit.Text));
+        Assert.That(both[1].Limits[0].Text, Is.EqualTo(both[0].Limits[0].Text));
     }
 
     [TestCase($"metric: {Latency}, max: 5%, than: a")]
@@ -121,7 +121,6 @@ public sealed class AmbiguousBoundTests
     private static BoundWarning[] Warnings(string bounds)
     {
         Scenario scenario = Load(Sets, bounds).Scenarios[0];
-        return [.. scenario.Expectations.Select(expected => expected.Written!).Concat(scenario.Limits)
-            .SelectMany(bound => bound.Warnings)];
+        return [.. scenario.Bounds.SelectMany(bound => bound.Warnings)];
     }
 }

@@ -46,7 +46,7 @@ public sealed class BoundJudgeTests
     [TestCase("", "1 1 1", "Unknown NoReference", null)]
     public void A_percentage_bounds_the_median_of_the_pairs(string first, string own, string expected, double? change)
     {
-        SetLimit bound = Cap(Latency, 0.05) with { Than = "a", IsRelative = true };
+        Bound bound = Cap(Latency, 0.05) with { Than = "a", IsRelative = true };
         SetCheck check = OfExpect.Judge(bound, "b", Runs(Latency, first, own));
         Assert.That(Told(check), Is.EqualTo(expected));
         Assert.That(check.Estimate?.Value, Is.EqualTo(change));
@@ -59,7 +59,7 @@ public sealed class BoundJudgeTests
     [TestCase(true, "0 0 0 0 0", "0 0 0 0 3", "Missed")]
     public void A_rare_failure_does_not_hide_in_the_median(bool isRelative, string first, string own, string expected)
     {
-        SetLimit bound = Cap(Count, 0.05) with { Than = "a", IsRelative = isRelative };
+        Bound bound = Cap(Count, 0.05) with { Than = "a", IsRelative = isRelative };
         Assert.That(Told(OfExpect.Judge(bound, "b", Runs(Count, first, own))), Is.EqualTo(expected));
     }
 
@@ -80,7 +80,7 @@ public sealed class BoundJudgeTests
         SymptomKinds.All.SelectMany(row => row.SizeMetrics).Distinct(),
         Is.SubsetOf(MetricCatalogue.Nameable.Select(metric => metric.Name)));
 
-    private static SetLimit Cap(string metric, double max) =>
+    private static Bound Cap(string metric, double max) =>
         new(new(MetricCatalogue.Named(metric), null, max), null, []);
 
     private static string Told(SetCheck check) => $"{check.Verdict} {check.Cause}".Trim();

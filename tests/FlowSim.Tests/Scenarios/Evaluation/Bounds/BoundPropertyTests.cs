@@ -76,7 +76,7 @@ public sealed class BoundPropertyTests
     /// <summary>Judges a bound that every exact value meets, in one run and in a set of its copies.</summary>
     private static void AssertDirectly(MetricDefinition metric, RunKey key, Measurement? run)
     {
-        SetLimit wide = new(new Limit(metric, -1e9, 2e9), null, []);
+        Bound wide = new(new Limit(metric, -1e9, 2e9), null, []);
         bool isExact = ValueOf(run, metric.Name) is { Censoring: CensoringKind.None };
         RunCheck expected = new BoundJudge(IsExpectation: true).Judge(wide, key, run);
         if (isExact && run!.Halted is null) Assert.That(expected.Verdict, Is.EqualTo(BoundVerdict.Met), metric.Name);
@@ -89,7 +89,7 @@ public sealed class BoundPropertyTests
                               select key with { Set = set, Seed = (ulong)seed }];
         VariantRuns variant = run is null ? new(VariantComparison.BaseCase, []) { Violations = copies }
             : new(VariantComparison.BaseCase, [.. copies.Select(copy => run with { Key = copy })]);
-        foreach (SetLimit limit in (SetLimit[])[wide, wide with { Than = "a" }])
+        foreach (Bound limit in (Bound[])[wide, wide with { Than = "a" }])
         {
             SetCheck limited = BoundJudge.ForLimits.Judge(limit, "b", variant);
             Assert.That(limited.Verdict, Is.EqualTo(BoundVerdict.Unknown), metric.Name);

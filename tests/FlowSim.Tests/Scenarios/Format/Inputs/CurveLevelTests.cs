@@ -50,8 +50,8 @@ public sealed class CurveLevelTests
         static IEnumerable<string> PairsIn(ScenarioFile file) =>
             from limit in file.Scenarios[0].Limits
             from set in file.Scenarios[0].Sets.Select(parameterSet => parameterSet.Name)
-                .Where(limit.AsSetLimit.AppliesTo)
-            select $"{set}/{limit.AsSetLimit.ReferenceOf(set)}";
+                .Where(limit.AppliesTo)
+            select $"{set}/{limit.ReferenceOf(set)}";
     }
 
     [Test]

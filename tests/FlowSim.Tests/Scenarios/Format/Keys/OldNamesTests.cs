@@ -28,7 +28,7 @@ public sealed class OldNamesTests
         {
             Assert.That(scenario.Criteria.Margins.Keys,
                 Is.EquivalentTo(["lone-execution-forks", "restored-backup-exposed"]));
-            Assert.That(scenario.Expectations.Select(one => one.Metric),
+            Assert.That(scenario.Expectations.Select(one => one.Limit.Metric.Name),
                 Is.EqualTo(["late-announcements", "unclassified-starts", "lost-views"]));
             Assert.That((scenario.Name, scenario.Sets[0].Name), Is.EqualTo(("rj2", "d1-exposures")),
                 "names that the user gave stay");

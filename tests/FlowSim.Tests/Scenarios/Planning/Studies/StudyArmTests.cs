@@ -178,7 +178,7 @@ public sealed class StudyArmTests
             "conditions: [ { name: slow, processing: { reach-ledger: 2m } } ]")).WithSeeds(2);
         IReadOnlyList<PlannedRun> runs = Plan.Of(file);
         Scenario scenario = file.Scenarios[0];
-        Assert.That((scenario.Expectations[0].Set, scenario.Limits[0].Than!.Text, runs.Count),
+        Assert.That((scenario.Expectations[0].Set, scenario.Limits[0].Than, runs.Count),
             Is.EqualTo(("rolling+all+0.01", "hcu+all+0.01", 12)));
         foreach (string name in (string[])["hcu", "hcu+all+0.01"])
             Assert.That(new Selection(null, name, 1).Filter(runs).Single().Set.Name, Is.EqualTo("hcu+all+0.01"));
