@@ -43,7 +43,8 @@ internal sealed class BlockRateForecast
             ? request.At with { Now = Deadlines.Earliest(request.At.View) } : request.At;
         WithCurrentSchedule = Predict([ConfiguredMinimum], isScheduleMoved: false);
         WithMovedSchedule = Predict([ConfiguredMinimum], isScheduleMoved: true);
-        WithRateLimit = Steps.Count == 0 ? null : Predict(Steps, isScheduleMoved: true);
+        WithRateLimit =
+            WithMovedSchedule.Surge is null || Steps.Count == 0 ? null : Predict(Steps, isScheduleMoved: true);
 
         Forecast Predict(IReadOnlyList<SimDuration> minViewDuration, bool isScheduleMoved) =>
             Forecast.Of(state, request.Recovery, config, propagationDelay, minViewDuration, isScheduleMoved);
@@ -79,13 +80,14 @@ internal sealed class BlockRateForecast
     public Forecast WithMovedSchedule { get; }
 
     /// <summary>
-    /// The view-rate forecast with the epoch schedule moved, and the minimum view duration lowered stepwise.
+    /// The view-rate forecast with the epoch schedule moved, and the minimum view duration lowered stepwise. Null if
+    /// moving the schedule prevents the surge, or if no limit can.
     /// </summary>
     public Forecast? WithRateLimit { get; }
 
     /// <summary>
-    /// The peak views per second if the nodes use the minimum view duration <c>Steps[0]</c>; null if <c>Steps</c> is
-    /// empty.
+    /// The peak views per second if the nodes use the minimum view duration <c>Steps[0]</c>; null without
+    /// <see cref="WithRateLimit"/>.
     /// </summary>
     public double? RateLimit =>
         WithRateLimit is null ? null : Math.Max(WithRateLimit.PeakRate, 1 / ViewSecondsWith(Steps[0]));

@@ -12,7 +12,10 @@ namespace FlowSim.Scenarios.EpochRecovery;
 /// what to do otherwise.</remarks>
 internal sealed class RecoverSheet(RecoveryRequest request, BlockRateForecast forecast)
 {
-    private const string OverwriteArgument = "unsafeAllowOverwrite";
+    /// <summary>What testnet's operators advised after their recovery of November 2026 had failed at 9,999.</summary>
+    private const ulong ComputeLimit = 100_000;
+
+    private const string OverwriteArgument = "unsafeAllowOverwrite", ArgumentsFile = "recovery.json";
     private const string IfMissed = "What if you miss the deadline?", IfRejected = "What if the recovery is rejected?";
 
     /// <summary>The network's state in which the recovery is submitted.</summary>
@@ -80,6 +83,7 @@ internal sealed class RecoverSheet(RecoveryRequest request, BlockRateForecast fo
     private IEnumerable<(string, string)> Summary()
     {
         yield return ("Arguments", ArgumentsOf(recovery));
+        yield return ("Compute limit", $"{WithSeparators(ComputeLimit)}, with the service account as the payer.");
         yield return ("Block rate surge", SurgePart().Answer);
         if (request.Sources.Note is { } note) yield return ("Note", note);
         if (deadlines.IsTargetReachable) yield break;
@@ -131,7 +135,7 @@ internal sealed class RecoverSheet(RecoveryRequest request, BlockRateForecast fo
         + "--collection-clusters "
         + $"{(request.Snapshot?.Clusters is { } clusters ? WithoutSeparators((ulong)clusters) : "CLUSTERS")} "
         + $"--root-chain-id {request.Snapshot?.ChainId ?? "CHAIN"} --access-address HOST:PORT --access-network-key KEY "
-        + "--config FILE --internal-priv-dir DIR";
+        + $"--config FILE --internal-priv-dir DIR --out {ArgumentsFile}";
 
     private string[] Row(string name, FallbackState state, RecoveryEpoch epoch) =>
     [
@@ -193,11 +197,11 @@ internal sealed class RecoverSheet(RecoveryRequest request, BlockRateForecast fo
                 + "FILE and DIR have the configuration and keys "
                 + "of the internal nodes, which must be more than two thirds of each cluster. For an access node "
                 + "without TLS, give --insecure instead of its key.",
-            CommandOf(recovery), "The arguments at the top, with members, clusters and keys.",
+            CommandOf(recovery), $"{ArgumentsFile} has the arguments at the top, with members, clusters and keys.",
             "Do not submit. If a cluster lacks internal nodes, exclude partner collection nodes. In any other case, "
                 + "write this runbook again from a new snapshot.");
         yield return new("Check the counter", Actor.Governance, "Read FlowEpoch.currentEpochCounter.", null,
-            $"It is {CurrentCounter}. Set {OverwriteArgument} to false.",
+            $"It is {CurrentCounter}. Leave {OverwriteArgument}, the last argument, at false.",
             $"If it is {RecoveryCounter}, set {OverwriteArgument} to true. "
             + "With any other value the transaction fails.");
         yield return new("Check the network", Actor.Coordinator, "Do so just before the submission.",
@@ -205,11 +209,23 @@ internal sealed class RecoverSheet(RecoveryRequest request, BlockRateForecast fo
             $"HEALTHY, with epoch phase 'fallback' and final view {WithoutSeparators(at.FinalView)}.",
             "If no node answers, write this runbook again from a new snapshot, and compare the arguments. After any "
                 + $"other answer, do not submit. If the final view is higher, go to '{IfMissed}'");
-        yield return new("Submit", Actor.Governance, "Send the transaction, and check a node once it is sealed.",
+        yield return SubmitStep;
+        yield return new("Check the recovery", Actor.Coordinator, "Do so once the transaction is sealed.",
             NodeScripts.StateCommand, "Epoch phase 'committed', within minutes. The recovery epoch begins with view "
                 + $"{WithSeparators(recovery.FirstView)}, at the earliest {DescribeEarliest(recovery.FirstView)}.",
             $"Go to '{IfRejected}'");
     }
+
+    /// <remarks>Only the service account's transactions are exempt from the largest compute limit (flow-go's
+    /// access/validator/validator.go, checkGasLimit).</remarks>
+    private static SheetStep SubmitStep => new("Submit", Actor.Governance,
+        "ACCOUNT is the service account. It must be the payer, or nodes refuse a compute limit above 9,999. Testnet's "
+            + "recovery of 120 members failed at 9,999, and a larger network may need more than the limit here. If "
+            + "several people sign, give the limit to 'flow transactions build'. The transaction's imports need "
+            + "addresses, or entries in flow.json.",
+        $"flow transactions send recover_epoch.cdc --args-json \"$(cat {ArgumentsFile})\" "
+            + $"--compute-limit {WithoutSeparators(ComputeLimit)} --signer ACCOUNT --network NETWORK",
+        "It is sealed without an error.", $"Go to '{IfRejected}'");
 
     private IEnumerable<SheetStep> FollowUpSteps()
     {
@@ -268,8 +284,8 @@ internal sealed class RecoverSheet(RecoveryRequest request, BlockRateForecast fo
     /// depending on the contract's counter.
     /// </summary>
     private SheetPart RejectedPart() => new(IfRejected,
-        "If the transaction failed, the contract is unchanged: fix the cause in its error, and submit again. If it was "
-            + "sealed, take these steps.")
+        "If the transaction failed, the contract is unchanged: fix the cause in its error, and submit again. If it had "
+            + "no error, take these steps.")
     {
         Steps =
         [

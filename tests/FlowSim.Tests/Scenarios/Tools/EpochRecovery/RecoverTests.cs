@@ -39,15 +39,34 @@ public sealed class RecoverTests
         const double viewMilliseconds = 125 + 6.0 / 7 * (sending + latency + validation + signatures);
         Assert.That(double.Parse(away.Groups[1].Value, CultureInfo.InvariantCulture),
             Is.EqualTo(1000 / viewMilliseconds).Within(0.075), "half a printed digit, and 0.5 ms of sampling error");
-        Assert.That(output, Does.Match(@"^Submit the recovery(.*\n){3,6}Runbook: .*\nSimulation report: .*\n$"));
+        Assert.That(output, Does.Match(@"^Submit the recovery(.*\n){4,7}Runbook: .*\nSimulation report: .*\n$"));
         output = File.ReadAllText(shared.PathOf("results/recover/recover.md"));
         Assert.That(output, Does.Contain("later epochs get target end times 13 h 53 min too early"));
-        Assert.That(output, Does.Contain("""{"cruise-ctl-min-view-duration": "400ms"}""")
-            .And.Contain("at most 2.4 blocks/s, and about 2.0 with the timing config updated"));
+        Assert.That(output, Does.Not.Contain("Limit the block rate").And.Not.Contain("Lift the limit"));
         string page = File.ReadAllText(shared.PathOf("results/recover/recover.html"));
         Assert.That(page, Does.Contain("Does the block rate surge afterwards?")
             .And.Not.Match("<script|<img|<link|https?:(?!//localhost:)"));
         Assert.That(File.ReadAllText(shared.PathOf("results/recover/recover.md")), Does.Contain("refCounter 2719"));
+    }
+
+    [Test, Long]
+    public void A_surge_that_the_timing_config_does_not_prevent_gets_a_limit()
+    {
+        (_, string output, _) = Recover(shared,
+            [.. Testnet, "--seeds", "1", "--at", "2026-11-25 20:00", "--target-end", "1795653991"]);
+        Assert.That(output, Does.Contain("Yes, because the network is behind schedule"));
+        Assert.That(File.ReadAllText(shared.PathOf("results/recover/recover.md")),
+            Does.Contain("""{"cruise-ctl-min-view-duration": "400ms"}""").And.Contain("at most 2.4 blocks/s")
+                .And.Contain("Lift the limit"));
+    }
+
+    [Test, Long]
+    public void The_generated_arguments_are_submitted_with_a_compute_limit()
+    {
+        (_, string output, _) = Recover(shared, [.. Testnet, "--seeds", "1"]);
+        Assert.That(output, Does.Match("Compute limit: +100,000"));
+        Assert.That(File.ReadAllText(shared.PathOf("results/recover/recover.md")), Does.Contain("--out recovery.json")
+            .And.Contain("""send recover_epoch.cdc --args-json "$(cat recovery.json)" --compute-limit 100000 """));
     }
 
     [Test, Long]

@@ -4,7 +4,7 @@ namespace FlowSim.Tests.Scenarios;
 
 /// <summary>Every command, flag, metric and transaction that operators are told to use exists.</summary>
 /// <remarks>Look a new name up in its source before you list it. The sources are flow-go dd885b28, the
-/// flow-core-contracts of its go.mod, v1.10.4, and flow-evm-gateway f79fb1af.</remarks>
+/// flow-core-contracts of its go.mod, v1.10.4, flow-evm-gateway f79fb1af and flow-cli 070574ba.</remarks>
 public sealed class OperatorNamesTests
 {
     private const string RecoverTool = "cmd/util/cmd/epochs/cmd/recover.go";
@@ -13,6 +13,7 @@ public sealed class OperatorNamesTests
     private const string CommitsTool = "cmd/util/cmd/read-badger/cmd/commits.go";
     private const string Consensus = "cmd/consensus/main.go";
     private const string Cruise = "consensus/hotstuff/cruisectl/config.go";
+    private const string Send = "flow-cli internal/transactions/send.go";
     private const string Epoch = "flow-core-contracts contracts/epochs/FlowEpoch.cdc";
     private const string Recovery = "flow-core-contracts transactions/epoch/admin/recover_epoch.cdc";
     private const string Config = "flow-core-contracts transactions/epoch/admin/update_epoch_config.cdc";
@@ -40,6 +41,8 @@ public sealed class OperatorNamesTests
         ("consensus_compliance_current_epoch_counter", "module/metrics/compliance.go", 40),
         ("consensus_compliance_current_epoch_final_view", "module/metrics/compliance.go", 61),
         ("flow-genesis-bootstrap", ".github/workflows/tools.yml", 65),
+        ("--args-json", Send, 38), ("--signer", Send, 39), ("--compute-limit", Send, 45),
+        ("--network", "flow-cli internal/command/global_flags.go", 115),
     ];
 
     private static readonly (string Name, string File, int Line)[] OfBrief =
