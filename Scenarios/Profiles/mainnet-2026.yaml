@@ -6,7 +6,7 @@
 # Fitted constants are listed under 'calibration'.
 format: 2
 profile: mainnet-2026
-description: 94 consensus, 25 collection, 7 execution, 19 verification and 115 access nodes, with gossip.
+description: 94 consensus, 25 collection, 7 execution, 19 verification and 115 access nodes.
 
 # No full count by role was found for 2026; for the real one, give a protocol snapshot as 'nodes'. Mainnet removed
 # collection and verification nodes in March 2026 (onflow/flow agendas, 2026-03-27), and its list of approved nodes

@@ -18,20 +18,20 @@ internal static class CommandGuide
             ("explain", ["compare.yaml", "compare.yaml 41 --set longer --seed 1"]),
             ("watch", ["compare.yaml"]),
             ("check", ["nightly.yaml --accept \"first baseline\"", "nightly.yaml"]),
-        ], HasGuides: true),
+        ]),
         new("Analyze a study",
         [
             ("compare", ["compare.yaml --baseline longer --until-decided 60"]),
             ("sensitivity", ["compare.yaml"]),
             ("robustness", ["sweep.yaml"]),
-        ], HasGuides: true),
+        ]),
         new("Work with a real network",
         [
             ("brief", ["nodes.csv --to 0.50.0 --strategy hcu --window 30m"]),
             ("recover", ["--view 137142984 --final-view 137220565 --counter 3277 --extensions 38"]),
             ("fit", ["headers.json metrics.json ping.txt"]),
             ("relive", ["week.csv --flags \"--hotstuff-min-timeout=1300ms\""]),
-        ], HasGuides: true),
+        ]),
         new("Debug a run",
         [
             ("replay", ["compare.yaml --set longer --seed 1 --views 40..42"]),
@@ -100,9 +100,8 @@ internal static class CommandGuide
 /// <summary>Commands under one heading of the help.</summary>
 /// <param name="Commands">The command names, each with its examples' arguments.</param>
 /// <param name="IsOneLine">Whether the overview only names the commands, because few users need them.</param>
-/// <param name="HasGuides">Whether the manual's guides describe the commands, so that the reference need not.</param>
 internal sealed record CommandGroup(string Title, IReadOnlyList<(string Name, string[] Examples)> Commands,
-    bool IsOneLine = false, bool HasGuides = false)
+    bool IsOneLine = false)
 {
     /// <summary>This group's commands in a command tree.</summary>
     public IEnumerable<Command> CommandsIn(Command root) => Commands.SelectMany(entry =>

@@ -18,10 +18,16 @@ internal static class KeyTypes
         ("period", WindowFormat.Shape),
         ("blocks", RoleStopsFormat.Blocks),
         ("bound", new BoundShape()),
-        ("time", Scalars.Duration(SimDuration.Zero, SimDuration.FromSeconds(366 * 86_400))),
         ("relative time", ParameterFormat.RelativeDurationShape),
         ("short time", Distributions.OfDurations),
         ("long time", Distributions.OfLongDurations),
         ("factor or short time", ImageCosts.FactorOrReplacement),
+    ];
+
+    /// <summary>The types that a default such as 5, 1s or true shows.</summary>
+    public static readonly IReadOnlyList<YamlShape> Plain =
+    [
+        Scalars.WholeNumberIn(0, 1), Scalars.Real(0, 1), Scalars.Duration(SimDuration.Zero, SimDuration.Zero),
+        Scalars.Truth, Scalars.Percent, ShareFormat.Share,
     ];
 }

@@ -14,14 +14,15 @@ internal sealed class KeysPage
     private const int MaxInlineKeys = 3;
 
     private readonly Page page = new("Scenario keys", """
-        Every key of a scenario file. Keys in **bold** are required in their section. `spike.chance` is the key `chance`
-        under `spike`, or in each entry of a list. *Profile* in the default column means that the value comes from the
-        scenario's [`profile`](#built-in-profiles). For an introduction, see
+        The keys of a scenario file. Keys in **bold** are required in their section. `spike.chance` is the key `chance`
+        under `spike`, or in each entry of a list. A key with further keys links to them. *Profile* in the default
+        column means that the value comes from the scenario's [`profile`](#built-in-profiles). For an introduction, see
         [Describe a network](../write-a-scenario.md).
 
-        A key has no effect if no node gets a new value from it, or if the run lacks the strategy, step or event that it
-        describes. "Only if" gives any further condition. `flowsim plan`
-        [names such keys](input-rules.md#keys-without-effect), and says why.
+        A meaning begins with the type of the value, unless the default or the link shows it. `flowsim plan` gives the
+        range of a value that it refuses, and [names the keys that have no effect](input-rules.md#keys-without-effect).
+        For a mechanism marked *Not in flow-go*, it says what flow-go does instead. Keys that only FlowSim writes, as in
+        `plan --expand`, are described in `flowsim schema`.
 
         The default of a key marked *Decisive* can decide an answer. If your file omits it, the answer names its value
         after "Assumed".
@@ -50,8 +51,8 @@ internal sealed class KeysPage
         KeysPage keys = new();
         keys.AssignHeadings(ScenarioFormat.File, path: "");
         keys.page.Heading(KeyTypes.Heading);
-        keys.page.DeferredTable(["type", "value"],
-            () => KeyTypes.All.Select(string[] (type) => [type.Name, keys.DescribeValue(type.Shape)]));
+        keys.page.Table(["type", "value"],
+            KeyTypes.All.Select(string[] (type) => [type.Name, DescribeValue(type.Shape)]));
         keys.WriteSection(ScenarioFormat.File, profileValue: null);
         keys.WriteShortNames();
         keys.WriteUnestimatedKeys();
@@ -114,7 +115,7 @@ internal sealed class KeysPage
             return;
         }
 
-        foreach (Field field in section.Fields.Where(field => DocumentsNestedKeys(section, field)))
+        foreach (Field field in ListedFieldsOf(section).Where(field => DocumentsNestedKeys(section, field)))
         {
             // Paths start inside a scenario, not at the top of the file.
             string innerPath = path.Length == 0 ? field.Key : $"{path}.{field.Key}";
@@ -142,7 +143,7 @@ internal sealed class KeysPage
             return;
         }
 
-        if (newKeys.Count > 0) page.DeferredTable(["key", "value", "default", "meaning"], () => Rows(newKeys));
+        if (newKeys.Count > 0) page.Table(["key", "default", "meaning"], Rows(newKeys));
         IEnumerable<string> repeated = repeatedKeys.GroupBy(key => linkByDefinedKey[key.Field])
             .Select(same => $"As in {same.Key}: {FormatList(same.Select(key => key.Path))}.");
         if (repeatedKeys.Count > 0) page.Paragraph(string.Join(' ', repeated));
@@ -159,7 +160,7 @@ internal sealed class KeysPage
     /// <summary>A section's keys, each followed by the keys of its inline sections, as <c>spike</c> is by
     /// <c>spike.chance</c>.</summary>
     private IEnumerable<Key> KeysOf(YamlShape section, YamlNode? profileValue, string prefix) =>
-        section.Fields.Select(field => new Key(section, field, prefix, ProfileValueOf(profileValue, field)))
+        ListedFieldsOf(section).Select(field => new Key(section, field, prefix, ProfileValueOf(profileValue, field)))
             .SelectMany(key => SectionsIn(key.Field.Shape).Where(IsInline)
                 .SelectMany(inner => KeysOf(inner, key.ProfileValue, $"{key.Path}.")).Prepend(key));
 
@@ -182,7 +183,7 @@ internal sealed class KeysPage
     private string[] Row(Key key)
     {
         Field field = key.Field;
-        string meaning = field.Meaning;
+        string meaning = field.Definition;
         // Without the role's name, the keys of all roles read alike and share a row.
         string? role = NodesFormat.Roles.Select(role => role.Name)
             .FirstOrDefault(name => field.Key == name || field.Key == $"{name}-nodes");
@@ -193,36 +194,38 @@ internal sealed class KeysPage
             (_, null) => "*profile*",
             (_, var words) => $"*profile*, else {words}",
         };
-        IEnumerable<KeyNeed> needs = (field.Condition as RunCondition)?.Needs ?? [];
-        string[] conditions = [.. needs.Where(need => !need.IsSelfEvident).Select(need => need.OnlyIf)];
-        if (conditions.Length > 0) meaning += $" Only if {string.Join(", and ", conditions)}.";
+        if (TypeOf(field) is { } type) meaning = $"*{type}:* {meaning}";
+        if (field.Gaps.Count > 0) meaning += $" *Not in flow-go:* {FormatList(field.Gaps.Select(gap => gap.Name))}.";
         if (field.Assumption is not null) meaning += " *Decisive.*";
         bool isRequired = field.IsRequired && defaultText.Length == 0;
         if (otherDefaults.TryGetValue(field, out string? otherDefault))
             defaultText = defaultText.Length == 0 ? otherDefault : $"{defaultText}; {otherDefault}";
         string name = isRequired ? $"**`{key.Path}`**" : $"`{key.Path}`";
-        return [name, LinkTypeOrDescribe(field.Shape), defaultText, meaning];
+        if (HeadingsIn(field.Shape) is not [var first, .. var others]) return [name, defaultText, meaning];
+        meaning += string.Concat(others.Select(heading => $" See also {Link(heading)}."));
+        return [$"[{name}]({Page.Anchor(first)})", defaultText, meaning];
     }
 
-    /// <summary>A link to the named type that accepts the same values; without one, their description.</summary>
-    private string LinkTypeOrDescribe(YamlShape shape)
+    /// <summary>The values that a key takes, by the name of their type if it has one; null if the key's default or its
+    /// nested keys show them.</summary>
+    private static string? TypeOf(Field field)
     {
-        string values = DescribeValue(shape);
+        if (SectionsIn(field.Shape).ToArray() is [var only] && only.Expected == field.Shape.Expected) return null;
+        string values = DescribeValue(field.Shape);
+        bool hasLiteralDefault = field.DefaultInWords is "true" or "false" or [>= '0' and <= '9', ..];
+        if (hasLiteralDefault && KeyTypes.Plain.Any(shape => DescribeValue(shape) == values)) return null;
         string? name = KeyTypes.All.FirstOrDefault(type => DescribeValue(type.Shape) == values).Name;
         return name is null ? values : $"[{name}]({Page.Anchor(KeyTypes.Heading)})";
     }
 
-    private string DescribeValue(YamlShape shape)
-    {
-        YamlShape[] inner = [.. SectionsIn(shape)];
-        string allowed = shape.InReference ?? shape.Allowed;
-        if (inner.Length == 0) return allowed;
-        bool acceptsOnlySection = inner is [{ } only] && only.Expected == shape.Expected;
-        if (inner.All(IsInline)) return acceptsOnlySection ? "a mapping" : allowed;
-        string links =
-            string.Join(", ", inner.Where(section => !IsInline(section)).Select(section => Link(headings[section])));
-        return acceptsOnlySection ? links : $"{allowed}: {links}";
-    }
+    private static string DescribeValue(YamlShape shape) => (shape.InReference ?? shape.Allowed).Replace(" | ", ", ");
+
+    /// <summary>The headings of the tables that have the keys of a value of this shape.</summary>
+    private string[] HeadingsIn(YamlShape shape) =>
+        [.. SectionsIn(shape).Where(section => !IsInline(section)).Select(section => headings[section])];
+
+    private static IEnumerable<Field> ListedFieldsOf(YamlShape section) =>
+        section.Fields.Where(field => !field.IsGenerated);
 
     private static YamlNode? ProfileValueOf(YamlNode? profile, Field field) =>
         (profile as YamlMapping)?.Find(field.Key);

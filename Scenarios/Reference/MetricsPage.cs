@@ -17,7 +17,7 @@ internal static class MetricsPage
             Two sets are equivalent in a metric if they differ by less than its *equivalence margin*, which `margins`
             overrides. Unless the last column says otherwise, lower is better, and the margin is 0.01 in the metric's
             unit: one case in 100 runs, or one percentage point. A margin in percent is relative to the baseline set's
-            median (for a count of failures, its mean). If neither direction is better, `compare` says `differs`.
+            median (for a count of failures, its mean). If neither direction is better, reports say `higher` or `lower`.
             """);
         page.Paragraph("That column also says how a metric treats work that is still under way when the run ends:");
         page.Table(["word", "such work is"], MetricFamilies.UnfinishedRows);
@@ -58,8 +58,7 @@ internal static class MetricsPage
         ("Recovery", MetricsAbout(MetricTopic.Recovery)),
         ("Halt risk", MetricsAbout(MetricTopic.HaltRisk)),
         ("Upgrade studies: means within the divergence window, in arms.csv", WindowMetrics.All),
-        ("Exposure and risk: in every answer on an upgrade, and compared if the scenario names them",
-            ExposureMetrics.All),
+        ("Exposure and risk: compared if the scenario names them", ExposureMetrics.All),
         ("Divergence rates: pooled over runs, and compared if the scenario names them", RateMetrics.InReference),
     ];
 

@@ -47,7 +47,7 @@ internal sealed class Page
         IReadOnlyList<string>[] allRows = [.. rows];
         int[] columns =
             [.. Enumerable.Range(0, headings.Count).Where(column => allRows.Any(row => row[column].Length > 0))];
-        return Row(columns.Select(column => headings[column])) + Row(columns.Select(_ => "---"))
+        return Row(columns.Select(column => headings[column])) + string.Concat(columns.Select(_ => "|---")) + "|\n"
             + string.Concat(allRows.Select(row => Row(columns.Select(column => Cell(row[column]))))) + "\n";
     }
 

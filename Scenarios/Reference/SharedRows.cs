@@ -1,6 +1,6 @@
 namespace FlowSim.Scenarios.Reference;
 
-/// <summary>Defines once the options or columns that several tables of a page have with the same meaning. A line below
+/// <summary>Defines once the columns that several tables of a page have with the same meaning. A line below
 /// each table names those that it has.</summary>
 /// <param name="heading">The heading of the shared definitions.</param>
 /// <param name="minUses">The number of tables from which a definition is shared.</param>

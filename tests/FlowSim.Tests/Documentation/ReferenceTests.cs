@@ -54,8 +54,8 @@ public sealed class ReferenceTests
         shared.AddTable("column", [("a", "A."), ("b", "B."), ("c", "C.")]);
         shared.AddTable("column", [("a", "A."), ("c", "Other."), ("b", "B.")]);
         Assert.That(page.ToString(), Does.Contain("| `a` | A. |\n| `b` | B. |\n\n")
-            .And.Contain("--- |\n| `c` | C. |\n\n[Shared](#all): `a`, `b`.\n")
-            .And.Contain("--- |\n| `c` | Other. |\n\n[Shared](#all): `a`, `b`.\n"));
+            .And.Contain("---|\n| `c` | C. |\n\n[Shared](#all): `a`, `b`.\n")
+            .And.Contain("---|\n| `c` | Other. |\n\n[Shared](#all): `a`, `b`.\n"));
     }
 
     private static IEnumerable<string> NamesIn(string[] row) => Quoted(row[0]).SelectMany(name => name.Split('-') switch

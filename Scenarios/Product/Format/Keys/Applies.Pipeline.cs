@@ -1,6 +1,5 @@
 using FlowSim.Access;
 using FlowSim.Execution;
-using static FlowSim.Scenarios.Format.RunCondition;
 
 namespace FlowSim.Scenarios.Format;
 
@@ -13,88 +12,83 @@ internal static partial class Applies
 {
     private const string AddScripts = "write 'scripts: 0.5' under 'pipeline.workload'";
 
-    public static RunCondition WithPipeline => SelfEvident("there is a pipeline", reason: "only consensus is simulated",
+    public static RunCondition WithPipeline => new(reason: "only consensus is simulated",
         remedy: "add nodes of the other roles, and a 'pipeline'", use => use.Spec.Pipeline is not null);
 
-    public static RunCondition WithRequests => SelfEvident("clients send requests", reason: "clients send no requests",
+    public static RunCondition WithRequests => new(reason: "clients send no requests",
         remedy: "write a 'rate' above 0 under 'pipeline.workload'", use => use.Run.HasRequests);
 
-    public static RunCondition WithClientTransactions => SelfEvident("clients send transactions",
-        reason: "clients send no transactions",
+    public static RunCondition WithClientTransactions => new(reason: "clients send no transactions",
         remedy: "write a 'rate' above 0 and 'scripts' below 1 under 'pipeline.workload'",
         use => use.Run.HasClientTransactions);
 
     /// <summary>With a protocol state, governance and the DKG send transactions too.</summary>
-    public static RunCondition WithTransactions => ForRole(Role.Execution).And(SelfEvident("there are transactions",
+    public static RunCondition WithTransactions => ForRole(Role.Execution).And(new(
         reason: "clients send no transactions",
         remedy: "write a 'rate' above 0 and 'scripts' below 1 under 'pipeline.workload'",
         use => use.Run.HasClientTransactions || use.Spec.Protocol is not null));
 
     /// <summary>Bursts of one request still have an effect if they replace constant arrivals.</summary>
-    public static RunCondition WithBursts => WithRequests.And(new("bursts have more than one request",
+    public static RunCondition WithBursts => WithRequests.And(new(
         reason: "bursts of one request are Poisson arrivals", remedy: "write a 'burst' above 1",
         use => use.Spec.Pipeline!.Workload is not { Shape: ArrivalShape.Bursts, BurstSize: 1 }
             || use.AnyValue<ArrivalShape>(shape => shape == ArrivalShape.Constant)));
 
-    public static RunCondition WithScripts => SelfEvident("clients send scripts", reason: "clients send no scripts",
+    public static RunCondition WithScripts => new(reason: "clients send no scripts",
         remedy: AddScripts,
         use => use.Run.HasScripts);
 
     /// <summary>The participants of a DKG read its contract with scripts.</summary>
-    public static RunCondition WithAnyScripts => SelfEvident(
-        "clients or a DKG send scripts", reason: "clients send no scripts",
+    public static RunCondition WithAnyScripts => new(reason: "clients send no scripts",
         remedy: AddScripts, use => use.Run.HasScripts || use.Run.MayHaveDkg);
 
-    public static RunCondition WithRemoteScripts => WithAnyScripts.And(new("execution nodes run them",
+    public static RunCondition WithRemoteScripts => WithAnyScripts.And(new(
         reason: "access nodes run all scripts themselves",
         remedy: "write 'script-execution: failover' or 'execution-nodes-only'",
         use => use.Run.AnyNode(pipeline => pipeline.Access.Scripts != ScriptExecution.LocalOnly)
             || use.Run.MayHaveDkg));
 
-    public static RunCondition BelowClientCap => new("it is below 2s", reason: "flow-go caps this timeout at 2s",
+    public static RunCondition BelowClientCap => new(reason: "flow-go caps this timeout at 2s",
         remedy: "write a shorter one", use => use.AnyValue<SimDuration>(time => time < AccessSpec.FlowGo.NodeTimeout)
             || use.Run.AnyNode(pipeline => pipeline.Access.NodeTimeout != use.Spec.Pipeline!.Access.NodeTimeout));
 
-    public static RunCondition WithClusterPeers => new("a cluster has several nodes",
+    public static RunCondition WithClusterPeers => new(
         reason: "no cluster has a second collection node", remedy: "add collection nodes, or write fewer 'clusters'",
         use => use.Run.CountOf(Role.Collection) > use.Spec.Pipeline!.Clusters.Count);
 
-    public static RunCondition WithoutDescendantApproval => new("'descendant-approval' is false",
+    public static RunCondition WithoutDescendantApproval => new(
         reason: "verifiers approve a result whatever its parent", remedy: "write 'descendant-approval: false'",
         use => !use.Spec.Pipeline!.Verification.DescendantApproval);
 
     /// <summary>Emergency sealing also decides when consensus nodes notice an execution fork.</summary>
-    public static RunCondition WithApprovals => new("seals need approvals, or results may differ",
+    public static RunCondition WithApprovals => new(
         reason: "seals need no approvals", remedy: "write a 'required-construction-seal-approvals' above 0",
         use => use.Spec.Pipeline is not { Deviations: [] }
             || use.Run.AnyNode(pipeline => pipeline.Sealing.RequiredApprovals > 0)
             || use.Spec.Upgrade is not null || use.Spec.AllRequiredApprovals.Any(required => required > 0));
 
-    public static RunCondition WithUnwrittenApprovals => new("'switches' does not set the required approvals",
+    public static RunCondition WithUnwrittenApprovals => new(
         reason: "'switches' sets the required approvals of all nodes",
         remedy: "remove 'required-construction-seal-approvals' there",
         use => !use.Run.Scenario.Pipeline!.StatesApprovals);
 
-    public static RunCondition WithBoundary => SelfEvident("governance sets a version boundary",
-        reason: "there is no version boundary",
+    public static RunCondition WithBoundary => new(reason: "there is no version boundary",
         remedy: "use the strategy hcu, or write a 'version-boundary' under 'protocol.governance'",
         use => use.Run.Governance.Any(call => call is ContractCall.SetBoundary)
             || use.Run.Operations.AreDecidedDuringRun);
 
-    public static RunCondition WithExecutionRestart => WithPipeline.And(SelfEvident("an execution node may restart",
+    public static RunCondition WithExecutionRestart => WithPipeline.And(new(
         reason: "no execution node restarts", remedy: "add a 'crash' of execution nodes under 'faults'",
         use => use.Run.MayRestart(Role.Execution)));
 
     public static RunCondition WithStateLoading => WithLedger(new(
-        "the ledger is in-process, or a node may be restored, lose its disk or be rolled back",
         Reason: "the ledger is a service, so execution nodes load no state",
         Remedy: "write 'ledger: in-process' under 'pipeline.switches'",
         use => HasLedger(use.Run, LedgerPlace.InProcess) || use.Run.Operations.MayRollBack
             || use.Spec.Nodes.Where((_, node) => use.Spec.MayGetNewDisk(node))
                 .Any(node => node.Role is Role.Execution)));
 
-    public static RunCondition WithLedgerService => WithLedger(new("the ledger is a service",
-        Reason: "the ledger is in-process",
+    public static RunCondition WithLedgerService => WithLedger(new(Reason: "the ledger is in-process",
         Remedy: "write 'ledger: service' under 'pipeline.switches', or use 'load-state'",
         use => HasLedger(use.Run, LedgerPlace.Service)));
 
@@ -109,7 +103,6 @@ internal static partial class Applies
     /// <summary>The condition of a key that concerns one role's work in the pipeline: some node of that role gets the
     /// value.</summary>
     public static RunCondition ForRole(Role role) => WithPipeline
-        .And(SelfEvident($"{NodesFormat.NameOf(role)} nodes get this value",
-        reason: $"no {NodesFormat.NameOf(role)} node gets this value",
+        .And(new(reason: $"no {NodesFormat.NameOf(role)} node gets this value",
         remedy: $"add {NodesFormat.NameOf(role)} nodes, or roll the image out to them", use => ReachesRole(use, role)));
 }

@@ -1,7 +1,6 @@
 using FlowSim.Network;
 using FlowSim.Scenarios.Reading;
 using FlowSim.Upgrades;
-using static FlowSim.Scenarios.Format.RunCondition;
 
 namespace FlowSim.Scenarios.Format;
 
@@ -12,63 +11,58 @@ namespace FlowSim.Scenarios.Format;
 /// or a user's procedure decides them, so that nothing can be ruled out.</remarks>
 internal static partial class Applies
 {
-    public static RunCondition WithSwaps => SelfEvident("operators replace the image of a node that has stopped",
-        "no node waits for its operator to replace its image",
+    public static RunCondition WithSwaps => new("no node waits for its operator to replace its image",
         "use a strategy that stops outdated nodes, or write 'downtime' for ordinary restarts",
         use => use.Run.Operations.MayUseSwapDelay);
 
-    public static RunCondition WithDowntime => SelfEvident(
-        "operators may restart a node whose role has no downtime of its own",
+    public static RunCondition WithDowntime => new(
         "no restart takes this downtime: a fault has its own length, an outdated node its 'swap-delay', and a role may "
         + "have its own downtime", "change one of those", TakesCommonDowntime);
 
-    public static RunCondition WithSnapshots => new("a node joins, or a joiner would learn of an earlier version",
+    public static RunCondition WithSnapshots => new(
         "no node joins, and the latest beacon tells nothing of earlier blocks",
         "write 'joins' under 'protocol.members'", MayLearnBeacons);
 
-    public static RunCondition WithRollouts => SelfEvident(
-        "the upgrade has a rollout", "there is no rollout to wait for",
+    public static RunCondition WithRollouts => new("there is no rollout to wait for",
         "write 'rollouts' under 'upgrade'", use => use.Spec.Upgrade is { Rollouts.Count: > 0 });
 
-    public static RunCondition WithAbsentVerifiers => new("'absent-verifiers' is above 0", "no operator is absent",
+    public static RunCondition WithAbsentVerifiers => new("no operator is absent",
         "write 'absent-verifiers: 1' or more", use => use.Spec.Upgrade?.Drain is not { Absent: 0 });
 
-    public static RunCondition InExecutingImage => SelfEvident("a node that executes or verifies runs the image",
+    public static RunCondition InExecutingImage => new(
         "no node that executes or verifies gets that image", "roll it out to execution or verification nodes",
         use => ReachesRole(use, Role.Execution) || ReachesRole(use, Role.Verification)
             || (use.Run.HasLocalScripts && ReachesRole(use, Role.Access)) || use.Spec.Upgrade!.CountsCriticalChunks
             || (use.BelongsToStudy && use.Run.Study is not { Change.Bug.IsInBothImages: false }));
 
-    public static RunCondition WithFailedStarts => SelfEvident("one of these nodes may restart with the image",
+    public static RunCondition WithFailedStarts => new(
         "none of these nodes gets that image", "roll it out to them", MayFailToStart);
 
-    public static RunCondition WithVersionControl => new(
-        "an access node with the image executes scripts, or has 'stop-control-enabled'",
-        "no access node with that image heeds version boundaries",
+    public static RunCondition WithVersionControl => new("no access node with that image heeds version boundaries",
         "roll it out to access nodes, with 'stop-control-enabled' or scripts that they execute",
         use => ReachesRole(use, Role.Access) && (use.Run.HasLocalScripts || use.Run.HasAccessStopControl));
 
-    public static RunCondition WithExecutionVersion => SelfEvident("governance sets an execution version",
+    public static RunCondition WithExecutionVersion => new(
         "the execution version stays 0", "write an 'execution-version' under 'protocol.governance'",
         use => use.Run.Governance.Any(call => call is ContractCall.Emit { Event: ServiceEvent.ExecutionVersionUpgrade })
             || !use.Spec.Upgrade!.Images[use.Image!.Value].Execution.Reads(0));
 
-    public static RunCondition WithSenders => SelfEvident("a node with the image sends or reads such messages",
+    public static RunCondition WithSenders => new(
         "no node with that image sends or reads such messages", "roll it out to the role that does",
         use => use.Spec.Upgrade!.Images[use.Image!.Value].Messages
             .Any(format => RolesThatExchange(format.Kind).Any(role => ReachesRole(use, role))));
 
-    public static RunCondition WithBehaviours => new("an image has 'behaviours'",
-        "no image has 'behaviours', so all execute identically",
+    public static RunCondition WithBehaviours => new("no image has 'behaviours', so all execute identically",
         "add 'behaviours: [ { name: new, sensitivity: 1 } ]' to the new image",
         use => use.Spec.Upgrade!.Images.Any(image => image.Behaviours.Count > 0));
 
-    public static RunCondition InSelectedProcedure => SelfEvident("a selected procedure has the setting",
+    public static RunCondition InSelectedProcedure => new(
         "no selected procedure has that setting", "select such a 'procedure', or remove the setting",
         use => (use.Spec.Upgrade?.Procedures ?? []).SelectMany(procedure => procedure.Settings)
-            .Any(setting => Suggestions.IsSame(setting.Name, use.Row!)), isPerRow: true);
+            .Any(setting => Suggestions.IsSame(setting.Name, use.Row!)))
+    { IsPerRow = true };
 
-    public static RunCondition WithDowntimeOf(Role role) => SelfEvident("operators may restart a node of this role",
+    public static RunCondition WithDowntimeOf(Role role) => new(
         "no node of that role has an ordinary restart: a fault has its own length, and an outdated node its "
         + "'swap-delay'", "change one of those, or add a rollout", use => use.Run.Operations.MayTakeDowntime(role));
 
@@ -81,7 +75,7 @@ internal static partial class Applies
     /// be a time above zero to multiply.</summary>
     public static RunCondition InImage(Setting<ProcessingSpec, Quantiles> processingTime)
     {
-        RunCondition hasTimeToScale = new("a factor has a time to multiply",
+        RunCondition hasTimeToScale = new(
             "that step takes no time in this scenario, and a factor cannot change that", "write a duration such as 5ms",
             use => !ImageCosts.IsFactor(use.Value) || processingTime.ValueIn(use.Spec.Processing).Tail[^1] > 0
                 || use.OtherValues.Any());

@@ -5,27 +5,21 @@ namespace FlowSim.Scenarios.Format;
 
 /// <summary>Something that a planned run must have for a scenario key to take effect. Planning warns about a key whose
 /// need no run meets.</summary>
-/// <param name="OnlyIf">The requirement as a clause, for the key reference: "broadcasts use gossip".</param>
 /// <param name="Reason">How a run misses it: "broadcasts are direct".</param>
 /// <param name="Remedy">What the user can do: "write 'broadcast: gossip' under 'network'".</param>
 /// <param name="Holds">False only if the key cannot change the run, whatever the seed.</param>
-internal sealed record KeyNeed(string OnlyIf, string Reason, string Remedy, Func<KeyUse, bool> Holds)
+internal sealed record KeyNeed(string Reason, string Remedy, Func<KeyUse, bool> Holds)
 {
     /// <summary>Whether the key draws the warning even with its default value, because writing it shows that the user
     /// expects it to apply.</summary>
     public bool CoversDefault { get; init; }
-
-    /// <summary>Whether the requirement is only that the run has what the key describes. The key reference says that
-    /// once for all keys.</summary>
-    public bool IsSelfEvident { get; init; }
 }
 
 /// <summary>The requirements that must all hold for a key to take effect.</summary>
-internal sealed class RunCondition(IReadOnlyList<KeyNeed> needs)
-    : KeyCondition(string.Join(", and ", needs.Select(need => need.OnlyIf)))
+internal sealed class RunCondition(IReadOnlyList<KeyNeed> needs) : KeyCondition
 {
-    public RunCondition(string onlyIf, string reason, string remedy, Func<KeyUse, bool> holds)
-        : this([new KeyNeed(onlyIf, reason, remedy, holds)])
+    public RunCondition(string reason, string remedy, Func<KeyUse, bool> holds)
+        : this([new KeyNeed(reason, remedy, holds)])
     {
     }
 
@@ -33,11 +27,6 @@ internal sealed class RunCondition(IReadOnlyList<KeyNeed> needs)
 
     /// <summary>Whether the key is a table whose rows are judged one by one.</summary>
     public bool IsPerRow { get; init; }
-
-    /// <summary>A condition that the key reference does not repeat; see <see cref="KeyNeed.IsSelfEvident"/>.</summary>
-    public static RunCondition SelfEvident(string onlyIf, string reason, string remedy, Func<KeyUse, bool> holds,
-        bool isPerRow = false) =>
-        new([new KeyNeed(onlyIf, reason, remedy, holds) { IsSelfEvident = true }]) { IsPerRow = isPerRow };
 
     public RunCondition And(RunCondition other) => new([.. needs, .. other.Needs]);
 

@@ -40,7 +40,8 @@ internal static class ExpansionFormat
         new Section<WrittenExpansion>("an expanded study", [Arms, DefaultMetrics],
             section => new WrittenExpansion(section.Get(Arms), section.GetOrDefault(DefaultMetrics, []))),
         "Written by 'flowsim plan --expand', so that the answer is that of the study. It changes no run, and applies "
-            + "only while it lists every set, with the same factors.");
+            + "only while it lists every set, with the same factors.")
+    { IsGenerated = true };
 
     /// <summary>The YAML value for <see cref="Key"/>.</summary>
     public static YamlMapping ToYaml(Scenario study, YamlMapping expansion) => Yaml.Mapping(

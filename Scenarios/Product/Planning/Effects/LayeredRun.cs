@@ -11,8 +11,7 @@ namespace FlowSim.Scenarios.Planning;
 internal sealed class LayeredRun(Scenario scenario, ParameterSet set,
     WrittenSet? writtenSet, IReadOnlyList<KeyLayer> layers)
 {
-    private static readonly KeyNeed NotOverridden =
-        new("no set overrides it", "the sets override it", "remove it", _ => false);
+    private static readonly KeyNeed NotOverridden = new("the sets override it", "remove it", _ => false);
 
     public string Set => set.Name;
 

@@ -50,9 +50,9 @@ public sealed class TagTests
     [Test]
     public void Every_command_that_takes_a_scenario_takes_a_tag()
     {
-        string[] commands = [.. Architecture.Repository.Text("docs/reference/commands.md").Split("\n## ")
-            .Where(text => text.Contains("`--scenario …`"))];
-        Assert.That(commands, Has.Length.GreaterThan(10).And.All.Contains("`--tag …`"));
+        string[] commands = [.. CommandLine.Verbs.Subcommands.Where(verb => !verb.Hidden)
+            .Select(new Help(TextWriter.Null, columns: null).TextOf).Where(help => help.Contains("--scenario VALUE"))];
+        Assert.That(commands, Has.Length.GreaterThan(10).And.All.Contains("--tag VALUE"));
     }
 
     private static string Entry(string name, string tags, int nodes) => FormattableString.Invariant($$"""

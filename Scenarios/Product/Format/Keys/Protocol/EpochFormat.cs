@@ -164,10 +164,12 @@ internal static class LengthFormat
 
     private static readonly Field<SimDuration> Earliest = new("earliest", Applies.Always, Span,
         "Written by FlowSim for a scenario without a 'duration'. A run then ends when its outcome is known, but not "
-            + "before this time, and 'time' is an estimate.");
+            + "before this time, and 'time' is an estimate.")
+    { IsGenerated = true };
 
     private static readonly Field<SimDuration> FollowUp = new("follow-up", Applies.Always, Span,
-        "With 'earliest', how long a run continues after its last step.", defaultText: "1m");
+        "With 'earliest', how long a run continues after its last step.", defaultText: "1m")
+    { IsGenerated = true };
 
     public static readonly Section<RunLength> Section = new("duration", [Epochs, Views, Time, Earliest, FollowUp],
         Build, exactlyOne: [Epochs, Views, Time])

@@ -22,17 +22,20 @@ internal static class DivergenceWindowFormat
     private static readonly Field<DivergenceWindow> Overtime = new("overtime", Applies.Always,
         new Section<DivergenceWindow>("the overtime of a window", [During, LastHeight], ReadWindowOfBlocks),
         "Written by 'flowsim plan --expand'. Runs wait for this longer window, but count only what the nodes of "
-            + "'restarts' with 'for' do with the blocks of the shorter one.");
+            + "'restarts' with 'for' do with the blocks of the shorter one.")
+    { IsGenerated = true };
 
     private static readonly Field<long> BugMemory = new("bug-memory", Applies.Always,
         Scalars.WholeNumberIn(0, 1_000_000_000_000),
         "Written by 'flowsim plan --expand'. This many of the last blocks count "
-            + "only as far as the 'memory' of a set's own bug reaches.", defaultText: "0");
+            + "only as far as the 'memory' of a set's own bug reaches.", defaultText: "0")
+    { IsGenerated = true };
 
     private static readonly Field<SimDuration> Pause = new("pause", Applies.Always,
         Scalars.Duration(SimDuration.Zero, SimDuration.FromSeconds(366 * 86_400)),
         "Written by 'flowsim plan --expand'. This much of the period only waits for a spork's root, so reports leave "
-            + "it out of the time observed.", defaultText: "0s");
+            + "it out of the time observed.", defaultText: "0s")
+    { IsGenerated = true };
 
     public static readonly Field<DivergenceWindow> Key = new("divergence-window", Applies.Always,
         new EitherShape<DivergenceWindow>(WindowFormat.Shape.Expected,

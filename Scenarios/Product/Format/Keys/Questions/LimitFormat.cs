@@ -130,8 +130,8 @@ internal static class LimitFormat
     public static readonly Field<IReadOnlyList<WrittenLimit>> Limits = new("limits", Applies.Always,
         new ListShape<WrittenLimit>("a list of limits",
             new Section<WrittenLimit>("a limit", BoundFields, section => ReadBound(section, "a limit")), 0, 100),
-        "Constraints that rule out parameter sets: [ { metric: epoch-end-error, within: 1s } ]. The answer names the "
-        + "best remaining set.");
+        "Constraints that rule out parameter sets: [ { metric: epoch-end-error, within: 1s } ]. The answer says which "
+        + "sets meet them. With 'decides', it also names the best of those.");
 
     /// <summary>Builds a limit from its <c>metric</c>, <c>within</c>, <c>min</c> and <c>max</c> keys.</summary>
     public static Limit Read(SectionReader section) =>

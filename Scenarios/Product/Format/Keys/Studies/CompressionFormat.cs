@@ -56,7 +56,8 @@ internal static class CompressionFormat
             }),
         "Written by 'flowsim plan --expand' for a compressed 'upgrade-study', and by 'flowsim brief'. It declares that "
             + "the scenario's times are already compressed: FlowSim raises the images' shares of chunks to match, and "
-            + "reports divergence in real time.");
+            + "reports divergence in real time.")
+    { IsGenerated = true };
 
     /// <summary>The YAML value for <see cref="Key"/>.</summary>
     public static YamlMapping ToYaml(TimeCompression compression) => Yaml.Mapping((FactorKey.Key, compression.Factor),

@@ -22,7 +22,8 @@ internal static class PaceFormat
 
     internal static readonly Field<long> CompressedBy = new("compressed-by", Applies.Always,
         Scalars.WholeNumberIn(1, CompressionFormat.LargestFactor),
-        "Divides the three medians. 'flowsim plan --expand' writes it for a compressed study.", defaultText: "1");
+        "Divides the three medians. 'flowsim plan --expand' writes it for a compressed study.", defaultText: "1")
+    { IsGenerated = true };
 
     /// <summary>All ways to time a wave's restarts. By default they are simultaneous.</summary>
     public static readonly IReadOnlyList<PaceKind> Kinds =

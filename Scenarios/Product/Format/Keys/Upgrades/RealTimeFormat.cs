@@ -26,7 +26,8 @@ internal static class RealTimeFormat
             new RealTimeHeights(new Height((ulong)section.Get(Boundary)), (ulong)section.Get(BlocksBefore),
                 (ulong)section.Get(BlocksAfter))),
         "Written by 'flowsim plan --expand', beside 'compressed'. In these blocks, verification nodes meet the second "
-            + "image's real share of affected chunks.");
+            + "image's real share of affected chunks.")
+    { IsGenerated = true };
 
     /// <summary>The YAML value for <see cref="Key"/>.</summary>
     public static YamlMapping ToYaml(long boundary, long before, long after) =>

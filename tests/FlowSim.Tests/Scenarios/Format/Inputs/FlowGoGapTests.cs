@@ -53,7 +53,7 @@ public sealed class FlowGoGapTests
         string text = FlowGoGaps.All.Single(candidate => candidate.Name == gap).Text;
         Assert.That(Notes(ScriptByGap[gap]), Has.Some.Contains(text));
         Assert.That(File.ReadAllText(Path.Combine(Repository.Root, "docs/reference/scenario-keys.md")),
-            Does.Contain(text));
+            Does.Match($@"\*Not in flow-go:\*[^|]* `{gap}`"));
     }
 
     [Test]

@@ -26,9 +26,9 @@ public sealed class KeyConditionTests
             from idle in IdleIn(ConditionCases.Text(keys, isMet: false, hasKey: true))
             from need in NeedsOf(FieldAt(idle.Path))
             where need.Reason == idle.Reason
-            select need.OnlyIf;
+            select need.Reason;
 
-        Assert.That(FieldsIn(ScenarioFormat.File).SelectMany(NeedsOf).Select(need => need.OnlyIf)
+        Assert.That(FieldsIn(ScenarioFormat.File).SelectMany(NeedsOf).Select(need => need.Reason)
             .Except(shown), Is.Empty);
     }
 
