@@ -54,8 +54,8 @@ internal static class LimitFormat
     public static readonly Field<IReadOnlyList<WrittenBound>> Limits = new("limits", Applies.Always,
         new ListShape<WrittenBound>("a list of limits",
             new Section<WrittenBound>("a limit", BoundFields, section => ReadBound(section, "a limit")), 0, 100),
-        "Constraints that rule out parameter sets: [ { metric: epoch-end-error, within: 1s } ]. The answer names the "
-        + "best remaining set.");
+        "Constraints that rule out parameter sets: [ { metric: epoch-end-error, within: 1s } ]. The answer says which "
+        + "sets meet them. With 'decides', it also names the best of those.");
 
     /// <summary>An entry of <c>expect</c>. Messages point at its set, if it names one.</summary>
     public static readonly Section<WrittenBound> Expectation = new("an expectation", BoundFields, section =>
