@@ -31,24 +31,21 @@ function againstMainnet(id) {
 function haltRisks(s) {
   const spread = ['1%', 'Up to 5 min before or after the height', '8 min'];
   const guide = study('procedures/mainnet'), twoDays = study('two-days-by-operator/two-days-by-operator');
-  const december = study('december-2026/december-2026');
   const [validated, recorded] = againstMainnet('halts-planned');
   s.table(['Study', 'Changed chunks', 'Verifiers restart', 'Execution pause', 'Runs that halted',
     "Mainnet's halts"], () => [
     ['Spread restarts', ...spread, common([haltsOf('spread'), validated]), recorded],
     ["[Flow's guide](findings/hcu.md#which-upgrade-procedure-loses-the-least-time)", '1%',
       'Up to 5 min after the height', '10 s', outOf(guide.count('halted', 'guide+chunks-affected=1%')), 'Not compared'],
-    ['[The plan of December 2026](findings/december-2026.md)', '0.01%', '1 or 15 min after the height', '8 min',
-      outOf(december.count('halted')), 'Not published'],
     ['[A two-day upgrade](findings/rejoining.md#how-many-nodes-diverge-in-one-upgrade)', '0.001%',
       'Up to 10 s after the height', '10 s', outOf(twoDays.count('halted')), 'Not compared'],
     ['Spread restarts, if all nodes require approvals', ...spread, ...againstMainnet('halts-all-require')],
   ]);
   s.claim('no height-coordinated upgrade (HCU) halted',
-    [study('hcu-record/spread'), guide, december, twoDays].every(one => one.never('halted')));
+    [study('hcu-record/spread'), guide, twoDays].every(one => one.never('halted')));
   const [real, simulated] = validation(/\| outage-length .*? \| (\d+) \| (\d+) ±/);
   s.fill`for ${real} min, vs a simulated ${simulated}`;
-  s.given('with 1% of chunks', "mainnet's 11%", 'December 2026', 'allows 0.1%', 'August 2026', 'about 8 min');
+  s.given("mainnet's 11%", 'allows 0.1%');
 }
 
 /** @param {Section} s */
