@@ -47,9 +47,9 @@ function assertFails(result, ...patterns) {
 test('an edited cell, figure or runbook is named, and is written again', t => {
   const copy = checkout(t), runbook = 'docs/examples/next-upgrade-rolling.md';
   copy.edit('docs/findings/flags.md', /^\| Healthy \| /m, '$&1');
-  copy.edit('README.md', /become final /, '$&1');
+  copy.edit('README.md', /time to seal is /, '$&1');
   copy.edit(runbook, /^# Upgrade/, '# Move');
-  assertFails(copy.call('check'), 'README.md, "Findings":\n  differs', `${runbook}:\n  differs`,
+  assertFails(copy.call('check'), 'README.md, "Limits":\n  differs', `${runbook}:\n  differs`,
     'docs/findings/flags.md, "How can transactions get faster\\?":\n  differs');
   assert.equal(copy.call('pages').status, 0);
   for (const page of ['docs/findings/flags.md', 'README.md', runbook]) assert.equal(read(copy.at(page)), read(page));
