@@ -1,9 +1,4 @@
 # Stratified sampling of an upgrade's rare halts; see docs/rare-causes.md. It takes about 3.5 CPU-minutes.
-#
-# Result: the study has four strata. The worst, with 5 or 6 execution nodes predicted lost, covers 0.079% of upgrades.
-# Of its 70 runs, 17 halted: 1.9 halts per 10,000 upgrades (95% CI 1.0 to 3.3). No other run halted, which bounds the
-# total risk at 5.7%. With 'allocation: by-weight' and 250 seeds (270 runs), the bound is 1.5%, and 4 of the worst
-# stratum's 13 runs halt. Without strata, 270 halt-free runs would give 1.4%.
 format: 2
 scenarios:
   - name: halts

@@ -1,5 +1,5 @@
-# A scripted HCU; see docs/script-an-upgrade.md. The offline node diverges in all four runs: it stops at height 100,
-# gets v3, and applies its rules to the blocks of v2. It diverges in none if its operator stages v2 after it has started
+# A scripted HCU; see docs/script-an-upgrade.md. The offline node diverges, because it stops at height 100,
+# gets v3, and applies its rules to the blocks of v2. That is avoided if its operator stages v2 after it has started
 # on v1, and before it stops at height 100. To try that, add 'duration: 10m', and 'group: away' to the fault's selector.
 # Then write under 'upgrade': mistakes: [ { act: stage, image: v2, of: { group: away }, at: 301s } ]
 format: 2

@@ -1,13 +1,10 @@
 # Not in flow-go: verification nodes stop at the height of an HCU (like-execution), except in 'verifiers-by-operator'.
 #
 # Twelve settings in which the estimate from the schedule is compared with 60 simulated upgrades. They were chosen before
-# any was simulated; do not change them to improve the agreement. See docs/evidence.md.
+# any was simulated; do not change them to improve the agreement. See docs/rare-causes.md.
 #   flowsim run Scenarios/Library/Studies/estimate-check.yaml --details
 #
-# Result: in all 12 settings, which were fixed beforehand, the estimate lies within the 95% CI of 60 simulated runs. The
-# largest gap is in 'old-backups': 8.6% estimated, 4.8% simulated (CI 2.8 to 10.5). That gap is sampling noise: seeds
-# 5001 to 5040 give 8.9%. CIs this wide reveal only large errors, so ScheduleEstimateTests also compares the estimate
-# with closed forms.
+# The CIs of 60 runs reveal only large errors, so ScheduleEstimateTests also compares the estimate with closed forms.
 format: 2
 scenarios:
   # Real durations, compressed. Slow views and few transactions keep the runs cheap.

@@ -4,7 +4,7 @@
 # Upgrade strategies compared: how often rejoining nodes diverge, how much downtime results, and which of the working
 # group's goals each strategy meets, with a correct image and with one that has a bug on one chunk in 500. It produces
 # two tables (strategy by kind of rejoin, strategy by rollout) and a scoreboard of the limitations and goals from the
-# meetings of 2024-02-22 and 2024-03-28. Results: docs/findings.md.
+# meetings of 2024-02-22 and 2024-03-28.
 #
 #   flowsim run Scenarios/Library/Studies/headline.yaml
 #

@@ -9,7 +9,7 @@
 #
 # Scale: only durations are shortened. An epoch has 210 views instead of 756,000, with a staking phase of 60, DKG phases
 # of 30 and a safety threshold of 20; a restart takes 5 s. There is one transaction per second. One seed shows that a
-# network of this size runs; it estimates no rate. Time and memory: docs/speed.md.
+# network of this size runs; it estimates no rate.
 #
 # A verification node stops only when it is assigned a chunk beyond the boundary. With 200 of them that takes minutes,
 # so a shorter run ends before the last one has restarted.
