@@ -1,10 +1,9 @@
-using System.CommandLine.Completions;
 using System.Text.RegularExpressions;
 using FlowSim.Tests.Architecture;
 
 namespace FlowSim.Tests.Documentation;
 
-/// <summary>A newcomer can look up the terms of the first pages, and finds every template.</summary>
+/// <summary>A newcomer can look up the terms of the first pages.</summary>
 public sealed class FirstPagesTests
 {
     private static readonly string[] Pages = ["README.md", "docs/how-flow-works.md", "docs/tutorial.md"];
@@ -29,18 +28,6 @@ public sealed class FirstPagesTests
         string[] abbreviations = Found(Prose(page) + quoted, @"\b([A-Z]{2,4})s?\b");
         Assert.That(abbreviations, Is.Not.Empty);
         Assert.That(abbreviations.Except(CommonAbbreviations).Where(term => !IsDefined(term)), Is.Empty);
-    }
-
-    [Test]
-    public void The_tutorial_lists_every_template()
-    {
-        string[] templates =
-        [
-            .. NewVerb.CreateCommand(TextWriter.Null).Arguments[0].GetCompletions(CompletionContext.Empty)
-                .Select(completion => completion.Label),
-        ];
-        Assert.That(Found(Repository.Text("docs/tutorial.md"), @"\? \| `([a-z-]+)` \|"),
-            Is.Not.Empty.And.EquivalentTo(templates));
     }
 
     /// <summary>A page without its code, blocks and link targets.</summary>

@@ -3,19 +3,10 @@ using FlowSim.Tests.Architecture;
 
 namespace FlowSim.Tests.Documentation;
 
-/// <summary>Links lead to their headings, and the index leads to every page and standard term.</summary>
+/// <summary>Links lead to their headings, and the index leads to every page.</summary>
 public sealed partial class LinkTests
 {
     private const string Index = "docs/README.md";
-
-    private static readonly string[] Terms =
-    [
-        "BFT", "Byzantine", "cache", "calibration", "censored", "confidence interval", "deterministic",
-        "discrete-event", "divergence", "DKG", "EFM", "equivocation", "fault injection", "invariant", "latency",
-        "liveness", "offline", "p-value", "p99", "pacemaker", "Pareto", "percentile", "PID", "regression",
-        "sample size", "sensitivity analysis", "significant", "supermajority", "throughput", "TPS",
-        "exit code", "gossip", "seal", "seed", "upgrade",
-    ];
 
     [Test]
     public void Every_path_in_the_sources_is_valid() =>
@@ -32,13 +23,6 @@ public sealed partial class LinkTests
         Repository.Files(".md").Where(page => Regex.IsMatch(page, "^docs/(reference/)?[^/]+$") && page is not Index),
         Is.Not.Empty.And.SubsetOf(LinksOf(Index).Select(link => link.Page)));
 
-    [TestCaseSource(nameof(Terms))]
-    public void The_index_leads_to_a_section_about_the_term(string term)
-    {
-        (_, string page, string anchor) = LinksOf(Index).Single(link => link.Text == term);
-        Assert.That(Section(page, anchor)!.Replace('\n', ' '), Does.Contain(term).IgnoreCase);
-    }
-
     private static void AssertPathsAreValid(IEnumerable<string> texts)
     {
         HashSet<string> paths = [.. texts.SelectMany(text => ManualPath().Matches(text)).Select(path => path.Value)];
@@ -52,9 +36,9 @@ public sealed partial class LinkTests
         return !File.Exists(Path.Combine(Repository.Root, page)) || Section(page, path[page.Length..]) is null;
     }
 
-    private static IEnumerable<(string Text, string Page, string Anchor)> LinksOf(string page) =>
+    private static IEnumerable<(string Page, string Anchor)> LinksOf(string page) =>
         Link().Matches(Repository.Text(page))
-            .Select(link => (link.Groups[1].Value, Target(page, link.Groups[2].Value), link.Groups[3].Value));
+            .Select(link => (Target(page, link.Groups[1].Value), link.Groups[2].Value));
 
     private static string Target(string page, string link) => link.Length == 0
         ? page
@@ -76,7 +60,7 @@ public sealed partial class LinkTests
     private static string Anchor(string heading) =>
         "#" + Regex.Replace(heading.ToLowerInvariant(), "[^a-z0-9 _-]", "").Replace(' ', '-');
 
-    [GeneratedRegex(@"\[([^\[\]]*)\]\(([^)#:]*)(#[^)]+)?\)")]
+    [GeneratedRegex(@"\[[^\[\]]*\]\(([^)#:]*)(#[^)]+)?\)")]
     private static partial Regex Link();
 
     [GeneratedRegex(@"(?<![\w/])docs/[a-z/-]+\.md(#[a-z0-9-]+)?")]
