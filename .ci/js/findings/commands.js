@@ -1,7 +1,7 @@
 // The kinds of command whose results the pages publish.
 import path from 'node:path';
 import { BASE_CASE, CLOSING_LINES } from './extract.js';
-import { read, readFolder, root, write, writeFolder } from './files.js';
+import { read, readFolder, root, writeFolder } from './files.js';
 import { execute } from './program.js';
 
 /** @import { Files, Row } from './files.js' */
@@ -11,7 +11,7 @@ import { execute } from './program.js';
  * @property {string} text As a reader types it.
  * @property {(program: Program) => Promise<string[]>} inputs The texts that decide what it simulates.
  * @property {(program: Program, out: string) => Promise<Files>} run Gives its results folder, and its output.
- * @property {(program: Program, out: string, run: Row, stored: Files) => Promise<Files>} [repeat] Simulates one run. */
+ * @property {(program: Program, out: string, run: Row) => Promise<Files>} [repeat] Simulates one run. */
 
 /** Several commands run at once, so each has one worker.
  * @param {string} out */
@@ -73,31 +73,3 @@ export const ownRule = {
     return { ...results, 'output.txt': results['output.txt'].split(CLOSING_LINES)[0] + comparison };
   },
 };
-
-/** A runbook for the example nodes. Its stored runs are those of the upgrade as planned.
- * @param {string} strategy
- * @param {string} window
- * @returns {Command} */
-export function ofRunbook(strategy, window) {
-  const nodes = 'docs/examples/nodes.csv', scenario = 'as-planned', stem = `nodes-${strategy}`;
-  const args = ['brief', 'nodes.csv', '--to', '0.50.0', '--strategy', strategy, '--window', window, '--seeds', '4',
-    '--announced', 'the announcements channel', '--call', 'the engineer on call'];
-  return {
-    text: `flowsim ${args.map(word => word.includes(' ') ? `"${word}"` : word).join(' ')}`,
-    // A whole runbook takes minutes, so the code that plans and words it counts as an input.
-    inputs: async () => [read(nodes), ...Object.values(readFolder('Scenarios/Product/Tools/Runbooks'))],
-    async run(program, out) {
-      write(path.join(out, 'nodes.csv'), read(nodes));
-      await program.call([...args, '--workers', '1', '--out', '.'], out);
-      const runbook = read(path.join(out, stem, 'brief.md')).replace(/ \S+ \(build [0-9a-f]+\)/, '');
-      const scenarios = read(path.join(out, `${stem}.yaml`)).replace(/^#.*\n/gm, '');
-      const output = await program.call(['run', `${stem}.yaml`, '--scenario', scenario, ...into(out)], out);
-      return { ...resultsOf(output), 'runbook.txt': runbook, 'scenarios.txt': scenarios };
-    },
-    async repeat(program, out, run, stored) {
-      writeFolder(out, { 'nodes.csv': read(nodes), [`${stem}.yaml`]: stored['scenarios.txt'] });
-      const output = await program.call(['run', `${stem}.yaml`, ...only(scenario, run), ...into(out)], out);
-      return resultsOf(output);
-    },
-  };
-}

@@ -92,7 +92,7 @@ export function extract(results, wanted) {
     if (name === 'changes.csv') files[name] = changesOf(result, metrics);
     else if (name === 'stages.csv') files[name] = stagesOf(result);
     else if (!results[name]) throw new Error(`the command wrote no ${name}`);
-    else files[name] = name.endsWith('.csv') ? withoutBuild(results[name]) : results[name];
+    else files[name] = withoutBuild(results[name]);
   }
   return Object.fromEntries(Object.entries(files).filter(([, text]) => text !== ''));
 }

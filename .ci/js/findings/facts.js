@@ -11,16 +11,6 @@ function orderingsOf(mechanism, role) {
   return { unsafe: all.filter(one => one.outcome === 'diverges').length, total: all.length };
 }
 
-/** The cause that a finding has in the most runs.
- * @param {Result} result
- * @param {string} code */
-function mainCauseOf(result, code) {
-  const causes = result.findings.filter(one => one.code === code).flatMap(one => one.causes ?? []);
-  /** @param {string} cause */
-  const runsWith = cause => sum(causes.filter(one => one.cause === cause).map(one => one.runs));
-  return causes.map(one => one.cause).sort((one, other) => runsWith(other) - runsWith(one))[0];
-}
-
 /** Each set's exposed starts by kind, and the execution nodes that diverged after any other start.
  * @param {Result} result */
 function exposureOf(result) {
@@ -32,15 +22,6 @@ function exposureOf(result) {
       otherDiverged: diverged - sum(kinds.map(one => one.divergedNodes)),
     };
   });
-}
-
-/** The halts in each stratum of screened schedules. `high` is the upper end of the risk per upgrade.
- * @param {Result} result */
-function screenedHaltsOf({ rareCause }) {
-  const strata = rareCause.risks.filter(one => one.outcome === 'halt').map(one =>
-    ({ fewestLost: one.lostNodes.min, weight: one.weight, events: one.events, runs: one.runs, high: one.risk.high }));
-  const total = common(rareCause.totals.filter(one => one.outcome === 'halt' && one.stratum === 'total'));
-  return { strata, high: total.risk.high };
 }
 
 /** The transactions per second that execution handles in the median run of the first set.
@@ -55,10 +36,6 @@ const READERS = {
   outcome: result => result.decision.outcome,
   compression: result => result.timeCompression.factor,
   window: ({ divergenceRates: { fromSeconds, untilSeconds } }) => ({ fromSeconds, untilSeconds }),
-  outageCause: result => mainCauseOf(result, 'outage'),
-  collectionOutageCause: result => mainCauseOf(result, 'collection-outage'),
-  lostQuorum: result => result.health.filter(arm => arm.stalls.some(stall => stall.cause === 'lost-quorum'))
-    .map(({ set, condition }) => ({ set, condition })),
   lateNodes: (_, runs) => Object.fromEntries(runs.map(({ set }) =>
     [set, common(runs.filter(run => run.set === set).map(run => Number(run['late-nodes'])))])),
   overloads: result => result.findings.filter(one => one.code === 'overload').map(({ scope, evidence }) =>
@@ -77,7 +54,6 @@ const READERS = {
   chunksPerSecond: result => result.riskCurves[0].chunksPerSecond,
   riskCurves: result => result.riskCurves.map(({ share, risks, starts, diverged, censored, expected }) =>
     ({ share, risks, starts, diverged, censored, expected })),
-  screenedHalts: screenedHaltsOf,
 };
 
 /** @typedef {{ [Name in keyof typeof READERS]: ReturnType<typeof READERS[Name]> }} Facts */

@@ -117,14 +117,6 @@ export function common(values) {
  * @param {Figure} after */
 export const gain = (before, after) => 1 - after.value / before.value;
 
-/** The furthest that any confidence interval reaches from its estimate, rounded up to a step.
- * @param {Figure[]} figures
- * @param {number} step */
-export function reach(figures, step) {
-  const distances = figures.flatMap(one => [one.value - (one.low ?? NaN), (one.high ?? NaN) - one.value]);
-  return Math.ceil(most(distances) / step) * step;
-}
-
 /** The upper end of the 95% Clopper-Pearson interval if no run had the event.
  * @param {number} runs */
 export const unseenRisk = runs => 1 - 0.025 ** (1 / runs);

@@ -8,8 +8,6 @@ import { Section } from './section.js';
 /** @typedef {{ place: string, before: string, after: string, problems: string[], studies: Set<Study> }} Part */
 /** @typedef {{ file: string, render: (text: string) => Part[] }} Page */
 
-const PARTS_OF_A_FINDING = ['Results', 'Commands', 'Where it fails', 'Assumptions'].map(name => `### ${name}`);
-
 /** @param {unknown} error */
 export const messageOf = error => error instanceof Error ? error.message : String(error);
 
@@ -31,11 +29,10 @@ function part(place, before, render) {
 /** @param {string} section */
 const headingOf = section => section.split('\n', 1)[0].replace(/^#+ /, '').trim();
 
-/** Splits a page before each heading, but keeps a finding whole. A comment in a code block is no heading.
+/** Splits a page before each heading. A comment in a code block is no heading.
  * @param {string} page */
 function sectionsOf(page) {
-  const headings = [...page.matchAll(/^```[^]*?^```|^#+ .*/gm)]
-    .filter(([text]) => text.startsWith('#') && !PARTS_OF_A_FINDING.includes(text.trim()));
+  const headings = [...page.matchAll(/^```[^]*?^```|^#+ .*/gm)].filter(([text]) => text.startsWith('#'));
   const starts = [...new Set([0, ...headings.map(heading => heading.index)])];
   return starts.map((start, i) => page.slice(start, starts[i + 1]));
 }
@@ -64,14 +61,6 @@ export function written(file, fillers, checked = 'all') {
       return [...sections.map(one => filled(headingOf(one), one)), ...missing.map(heading => filled(heading, ''))];
     },
   };
-}
-
-/** A page that a command writes.
- * @param {string} file
- * @param {() => string} generate
- * @returns {Page} */
-export function generated(file, generate) {
-  return { file, render: text => [part(file, text, () => ({ text: generate(), problems: [] }))] };
 }
 
 /** Says in which line a part first differs from the stored results.

@@ -62,7 +62,7 @@ export const valueIn = (run, metric) => run[metric] ?? run[metric.split(':')[0]]
 async function changesInOneRun(study, program, out) {
   const stored = study.rows('runs.csv').at(-1);
   if (!stored || !study.command.repeat) throw new Error('it has no run that can be repeated');
-  const results = await study.command.repeat(program, out, stored, study.files);
+  const results = await study.command.repeat(program, out, stored);
   const now = rowsOf(results['all-runs.csv']).find(run => run.set === stored.set && run.condition === stored.condition);
   const run = `seed ${stored.seed} of ${stored.set}@${stored.condition}`;
   if (!now) return [`${run} has no result`];

@@ -7,14 +7,12 @@
 
 /** @typedef {object} Health
  * @property {{ kind: string, runs: number, size: number, bound: string }[]} symptoms
- * @property {{ cause: string | null }[]} stalls
  * @property {{ stage: string, capacity: number }[]} overloads */
 
 /** @typedef {object} Finding
  * @property {string} code
  * @property {Arm} scope
- * @property {{ runs: number, ofRuns: number }} evidence
- * @property {{ cause: string, runs: number }[]} [causes] */
+ * @property {{ runs: number, ofRuns: number }} evidence */
 
 /** @typedef {object} ArmRates
  * @property {string} set
@@ -23,9 +21,6 @@
 
 /** @typedef {{ share: number, chunksPerSecond: number, risks: number[], starts: number, diverged: number,
  *   censored: number, expected: number }} RiskCurve */
-
-/** @typedef {{ stratum: string, outcome: string, lostNodes: { min: number }, weight: number, events: number,
- *   runs: number, risk: { high: number } }} StratumRisk */
 
 /** @typedef {object} Mechanism
  * @property {string} name
@@ -47,7 +42,6 @@
  * @property {{ fromSeconds: number, untilSeconds: number, arms: ArmRates[] }} divergenceRates
  * @property {RiskCurve[]} riskCurves
  * @property {{ breakEvens: { share: number, below: string, above: string }[] }} haltRisk
- * @property {{ risks: StratumRisk[], totals: StratumRisk[] }} rareCause
  * @property {{ mechanisms: Mechanism[] }} limitations */
 
 export {};

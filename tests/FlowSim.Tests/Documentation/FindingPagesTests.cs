@@ -6,8 +6,6 @@ namespace FlowSim.Tests.Documentation;
 /// <summary>All findings have the same parts, and their index leads to each.</summary>
 public sealed class FindingPagesTests
 {
-    private static readonly string[] Parts = ["Results", "Commands", "Where it fails", "Assumptions"];
-
     private static string[] Pages =>
         [.. Repository.Files(".md").Where(page => page.StartsWith("docs/findings/", StringComparison.Ordinal))];
 
@@ -17,11 +15,10 @@ public sealed class FindingPagesTests
         Assert.That(FindingsOf(page), Is.Not.Empty);
         foreach (string finding in FindingsOf(page))
         {
-            string[] parts = finding.Split("\n### ");
-            Assert.That(parts.Skip(1).Select(HeadingOf), Is.EqualTo(Parts), HeadingOf(finding));
-            Assert.That(parts[0], Does.Match(@"\A.*\?\n\n\*\*"));
-            Assert.That(parts[1], Does.Contain("\n|---"));
-            Assert.That(parts[2], Does.Contain("```sh\nflowsim "), HeadingOf(finding));
+            Assert.That(finding, Does.Match(@"\A.*\?\n\n\*\*"));
+            Assert.That(finding, Does.Contain("\n|---"));
+            Assert.That(finding, Does.Contain("\nLimits:"));
+            Assert.That(finding, Does.Contain("```sh\nflowsim "));
         }
     }
 

@@ -1,8 +1,9 @@
 // The findings on the recommended rolling upgrade.
-import { common, inTotal, mean, minutes, most, outOf, percent, sum, tenths, unseenRisk, whole } from '../figures.js';
+import { common, inTotal, minutes, most, outOf, percent, sum, tenths, whole } from '../figures.js';
 import { study } from '../studies.js';
-import { HARM, HARMS } from './upgrades.js';
+import { HARMS } from './upgrades.js';
 
+/** @import { Fillers } from '../page.js' */
 /** @import { Section } from '../section.js' */
 /** @import { Study } from '../study.js' */
 
@@ -38,32 +39,26 @@ const chanceToFind = (share, chunks) => 1 - (1 - share) ** chunks;
 /** @param {Section} s */
 function recommendedPlan(s) {
   const plan = study('rolling-plan/wait-and-stop');
-  s.table(['Wait after catching up', 'Operators stop', 'No bug', ...Object.values(STATE_BUGS), 'Events only'], () => [
+  s.table(['Wait after catching up', 'Operators stop', ...Object.values(STATE_BUGS), 'Events only'], () => [
     ['one-by-one', '**5 min**', '**if a result differs or a node exits**'],
     ['wait-exit', '5 min', 'if a node exits'],
     ['wait-never', '5 min', 'never'],
-    ['rush-compare', 'none', 'if a result differs or a node exits'],
-    ['rush-exit', 'none', 'if a node exits'],
-    ['rush-never', 'none', 'never'],
-    ['all-require', '5 min; all nodes require approvals', 'if a result differs or a node exits'],
-  ].map(([set, ...labels]) => [...labels, ...['calm', ...BUGS].map(bug => bothHarms(plan, set, bug))]));
+    ['rush-compare', 'none', 'as in the top row'],
+    ['all-require', '5 min; all nodes require approvals', 'as in the top row'],
+  ].map(([set, ...labels]) => [...labels, ...BUGS.map(bug => bothHarms(plan, set, bug))]));
   s.fill`out of ${plan.seeds} runs`;
-  s.claim('and get its result sealed', !plan.never('incorrect-seal', { set: 'rush-compare' }));
   const needComparison = BUGS.filter(bug => bothHarms(plan, 'wait-exit', bug) !== bothHarms(plan, 'one-by-one', bug));
   s.claim('only to stop the events-only bug', needComparison.join() === 'events-only');
   const [halts, freshHalts] = [plan, study('rolling-plan/fresh-seeds')]
     .map(one => inTotal(pooled(one, 'halted', BUGS, 'one-by-one')));
   s.fill`it halted in ${halts} runs with a bug, and on other seeds in ${freshHalts}`;
   const diverged = pooled(plan, 'execution-nodes-diverged', BUGS, 'one-by-one');
-  s.claim('diverged in every run of the top row', diverged.value === diverged.total);
-  s.fill`0 in ${plan.seeds} runs means that the true risk could still be up to ${percent(unseenRisk(plan.seeds))}%`;
+  s.claim('does not protect the upgraded node', diverged.value === diverged.total);
   s.fill`in about ${percent(1 - chanceToFind(0.01, 375))}% of upgrades with the unintended change,
     ${percent(1 - chanceToFind(0.01, 375 - 100))}% with the stale cache, and
     ${percent(1 - chanceToFind(0.01 / 2, 375))}% with non-determinism`;
-  s.fill`Runs last up to ${minutes(most(plan.values('run-length')))} min`;
   s.given('5 min, or 375 chunks', '1% of chunks', 'over 100 finalized', '2% of chunks', 'first 20 blocks',
-    'least 100 blocks', '50% chance', '5 execution nodes', 'February 2026, with 4 verifiers, 4 consensus nodes',
-    "25% and not mainnet's 11%");
+    'least 100 blocks');
 }
 
 /** @param {Study} one
@@ -94,12 +89,7 @@ function departures(s) {
     row('Nodes load their state for 20 min', long, 'one-by-one'),
     row('The same, but operators upgrade a node every 5 min unless one has exited', long, 'by-the-clock'),
   ]);
-  s.claim('loading caused no halt', [short, long].every(one => one.never('halted', { set: 'one-by-one' })));
-  s.fill`only ${long.seeds} or ${short.seeds} runs per bug`;
-  s.claim('can get these sealed', together.count('incorrect-seal', 'two-together', 'events-only').value > 0);
-  s.claim('too few nodes were left', long.fact('outageCause') === 'too-few-execution-nodes');
   s.given('20 min of loading, the schedule reserves 30 min');
-  s.fill`downtime was ${minutes(mean(long.values('sealing-lost', { set: 'by-the-clock', condition: 'calm' })))} min`;
 }
 
 /** @param {Section} s */
@@ -110,45 +100,35 @@ function rareBugs(s) {
     { label: '4,000 chunks (53 min)', chunks: 4000, one: long, set: 'long-wait' },
     { label: '375 chunks; all nodes require approvals', chunks: 375, one: short, set: 'all-require' },
   ];
-  s.table(['Wait after catching up', 'Chance to find a bug in 0.1% of chunks', 'Unintended change in 0.1% of chunks',
+  s.table(['Wait after catching up', 'Chance to find the bug', 'Unintended change in 0.1% of chunks',
     'Events-only bug in 0.1% of chunks'], () => waits.map(({ label, chunks, one, set }) =>
     [label, `${percent(chanceToFind(0.001, chunks))}%`, ...RARE_BUGS.map(bug => bothHarms(one, set, bug))]));
   s.fill`out of ${common([short.seeds, long.seeds])} runs`;
-  s.claim('A missed bug can be sealed', !short.never('incorrect-seal', { set: 'one-by-one' }));
-  s.claim('halt sealing instead',
-    short.never('incorrect-seal', { set: 'all-require' }) && !short.never('halted', { set: 'all-require' }));
   s.fill`probability of ${percent(chanceToFind(0.001, 4000))}%`;
-  s.claim('Without a bug, neither happened', [short, long].every(one => one.never(HARM, { condition: 'calm' })));
   s.fill`runs last ${minutes(most(short.values('run-length')))} min`;
   s.fill`long wait last ${tenths(long.fact('window').untilSeconds / 3600)} h`;
   s.fill`1.25 chunks per second. A bug in 0.01% of chunks would need a wait of ${tenths(4 / 0.0001 / 1.25 / 3600)} h`;
-  s.given('4/p', 'least 5 min', 'after 1,000 blocks', 'wait of 5 min');
+  s.given('4/p', 'least 5 min');
 }
 
 /** @param {Section} s */
 function verifierOrder(s) {
   const order = study('rolling-plan/verifiers');
-  s.table(['Bug', 'Verifiers last: halted', 'Verifiers last: incorrect seal', 'Verifiers first: halted',
-    'Verifiers first: incorrect seal'], () => [
-    ['calm', 'None'],
-    ['unintended-change', 'Unintended change in 1% of chunks'],
+  s.table(['Bug', 'Verifiers last', 'Verifiers first'], () => [
     ['rare-change', 'Unintended change in 0.1% of chunks'],
     ['rare-events', 'Events-only bug in 0.1% of chunks'],
     ['rare-events-all-require', 'The same, but all nodes require approvals'],
-  ].map(([bug, label]) => [label, ...['verifiers-last', 'verifiers-first']
-    .flatMap(set => HARMS.map(harm => whole(order.count(harm, set, bug))))]));
+  ].map(([bug, label]) => [label, ...['verifiers-last', 'verifiers-first'].map(set => bothHarms(order, set, bug))]));
   s.fill`out of ${order.seeds}`;
   s.claim(`before any execution node diverged, in all ${order.seeds} runs`,
     order.never('execution-nodes-diverged', { set: 'verifiers-first', condition: 'unintended-change' }));
-  s.claim('an execution node diverged in every run',
-    order.count('execution-nodes-diverged', 'verifiers-last', 'unintended-change').value === order.seeds);
-  s.claim('In either order, a bug', ['verifiers-last', 'verifiers-first']
-    .every(set => pooled(order, 'incorrect-seal', RARE_BUGS, set).value > 0));
   s.claim('too few to show', order.fact('outcome') === 'inconclusive');
-  s.given('bug in 1% of chunks', '4 verifiers', 'wait of 5 min');
+  s.given('bug in 1% of chunks', 'wait of 5 min');
 }
 
+/** @type {Fillers} */
 export const bugs = {
+  'The recommended rolling upgrade': s => s.given('5 execution nodes, 4 verifiers, 4 consensus nodes'),
   'What if the release has a bug?': recommendedPlan,
   'What if operators depart from the plan?': departures,
   'What if the bug is rare?': rareBugs,

@@ -1,5 +1,5 @@
 // The findings on late and offline consensus nodes.
-import { common, least, minutes, most, outOf, significant, whole } from '../figures.js';
+import { common, minutes, most, outOf, significant, whole } from '../figures.js';
 import { study } from '../studies.js';
 
 /** @import { Section } from '../section.js' */
@@ -24,9 +24,8 @@ function lateNodes(s) {
   wholeDays(s);
   wholeUpgrades(s);
   keys(s);
-  s.fill`have ${common(['phases', 'unhealthy', 'keys', 'all-roles'].map(name => late(name).seeds))} runs per case`;
-  s.given('about 8 h', 'most 15%', 'only 15%', 'default 6', 'under 6 h', '94 consensus nodes', 'only 7 nodes',
-    'needs 10 s', 'most 25%');
+  s.fill`have ${common(['phases', 'unhealthy', 'keys'].map(name => late(name).seeds))} runs per case`;
+  s.given('about 8 h', 'under 6 h', 'Of 94 nodes');
 }
 
 /** @param {Section} s */
@@ -40,8 +39,8 @@ function wholeDays(s) {
     ['25% (5 of 20), with the flag', 'whole-day-flag', 'calm'],
   ].map(([share, scenario, condition]) => [share, outOf(late(scenario).symptom(STALL, undefined, condition)),
     duration(most(late(scenario).values(GAP, { condition })))]));
-  s.fill`15% of the nodes late, ${outOf(late('whole-day-15').symptom(STALL))} days`;
-  s.claim('at most 10% if even a short stall', late('whole-day').symptom(STALL).value === 0);
+  s.claim('15% if you can accept stalls of about two minutes', minutes(most(late('whole-day-15').values(GAP))) === '2');
+  s.claim('at most 10% of the voting weight', late('whole-day').symptom(STALL).value === 0);
 }
 
 /** @param {Section} s */
@@ -50,11 +49,6 @@ function wholeUpgrades(s) {
   const [stalls, fallbacks] = [STALL, EFM].map(kind => one.symptom(kind, 'late=20%', 'offline'));
   s.fill`with 9 offline, 20% that were 10 min late stalled finalization for up to
     ${significant(2)(stalls.size.value / 60)} min, and ${outOf(fallbacks)} runs entered`;
-  s.claim('If 15% of every role were an hour late, finalization did not', late('all-roles').symptom(STALL).value === 0);
-  s.fill`25% of the nodes were late by only 10 min, finalization paused for up to
-    ${whole(most(one.values(GAP, { set: 'late=25%', condition: 'calm' })))} s`;
-  s.claim('With 40% late, or with 32% late and others offline, the quorum is lost',
-    one.fact('lostQuorum').some(arm => arm.set === 'late=32%' && arm.condition === 'offline'));
   s.claim('has no limit on late nodes',
     late('phases').rows('symptoms.csv', { kind: STALL }).every(stall => !stall.set.startsWith('compatible')));
 }
@@ -64,7 +58,7 @@ function keys(s) {
   const one = late('keys');
   s.claim("If more than 28 of mainnet's 94 nodes drop out", ['late=85%', 'late=75%', 'late=65%']
     .every(set => one.symptom(EFM, set).value === (94 - one.fact('lateNodes')[set] > 28 ? one.seeds : 0)));
-  s.claim('Offline nodes count too', one.symptom(EFM, 'late=75%', 'offline').value > 0);
+  s.claim('or is offline drops out', one.symptom(EFM, 'late=75%', 'offline').value > 0);
   s.claim('The committed phase after the DKG is safe',
     late('phases').rows('symptoms.csv', { kind: EFM }).every(row => row.set.includes('phase=dkg')));
 }
@@ -89,15 +83,6 @@ function offlineNodes(s) {
     offlineRow('20, assumed to be the largest region', 'region-off/one-region'),
     offlineRow('31', 'third-off/off-31'),
   ]);
-  const tails = study('region-off/one-region').values(TAIL);
-  s.fill`ranged from ${whole(least(tails))} to ${whole(most(tails))} s`;
-  const gaps = late('unhealthy').values(GAP, { set: 'late=32%', condition: 'calm' });
-  s.fill`30 nodes that were 10 min late stalled finalization for ${minutes(least(gaps))} to ${minutes(most(gaps))} min`;
-  s.claim('With 32 nodes offline, too few are left', study('third-off/off-32').never('block-rate'));
-  const partition = study('scenarios/partition');
-  s.claim('100 s, finalization resumes as soon as', partition.symptom(STALL, 'ki-shipped').size.value < 105);
-  s.fill`needs ${whole(partition.estimate('recovery-time', 'ki-shipped'))} s to bring`;
-  s.given('99th', '31 of the 94');
 }
 
 export const offline = {

@@ -1,9 +1,10 @@
 // The findings on plans that we do not recommend.
-import { common, inTotal, minutes, most, outOf, percent, unseenRisk, whole } from '../figures.js';
+import { common, inTotal, outOf, whole } from '../figures.js';
 import { study } from '../studies.js';
 import { STATE_BUGS, bothHarms, pooled } from './bugs.js';
 import { HARM, HARMS } from './upgrades.js';
 
+/** @import { Fillers } from '../page.js' */
 /** @import { Section } from '../section.js' */
 /** @import { Study } from '../study.js' */
 
@@ -23,18 +24,19 @@ function comparison(s) {
     ['combined', 'Combined: canaries, a wait of 5 min, then 7 waves'],
   ].map(([set, label]) => [label, ...BUGS.map(bug => bothHarms(compared, set, bug))]));
   s.fill`out of ${compared.seeds} runs`;
-  s.fill`With only ${compared.seeds} runs, a count of 0 means that the true risk could still be up to
-    ${percent(unseenRisk(compared.seeds))}%`;
   s.claim('Without a bug, no plan did either harm', compared.never(HARM, { condition: 'calm' }));
   /** @param {string} harm
    * @param {string[]} bugs */
   const hcusAlways = (harm, bugs) =>
     ['guide', 'drain'].map(set => pooled(compared, harm, bugs, set)).every(runs => runs.value === runs.total);
-  s.claim('the stale cache in every run', hcusAlways('incorrect-seal', ['unintended-change', 'stale-cache']));
-  s.claim('halt the network instead', hcusAlways('halted', ['non-determinism', 'platform-bug']));
+  s.claim('agree on an incorrect result', hcusAlways('incorrect-seal', ['unintended-change', 'stale-cache']));
+  s.claim('disagree and halt the network', hcusAlways('halted', ['non-determinism', 'platform-bug']));
+  s.claim('needs a wait of minutes', pooled(compared, HARM, BUGS, 'long-canary').value
+    < pooled(compared, HARM, BUGS, 'short-canary').value);
+  s.claim('still misses a bug', compared.count(HARM, 'long-canary', 'platform-bug').value > 0);
   requiredApprovals(s);
   fullSize(s);
-  s.given('only 4 min', "mainnet's 260 nodes", '7 execution nodes', '6 verifiers', 'share of 11%');
+  s.given("mainnet's 260 nodes");
 }
 
 /** @param {Section} s */
@@ -48,15 +50,11 @@ function requiredApprovals(s) {
 
 /** @param {Section} s */
 function fullSize(s) {
-  const start = study('bug-plans/full-start'), change = study('bug-plans/full-change');
+  const start = study('bug-plans/full-start');
   const [guide, drain] = ['guide', 'drain'].map(set => outOf(start.count('incorrect-seal', set)));
   s.fill`guide in ${guide} runs, and by a drain in ${drain}`;
   s.claim('sealed more often',
     ['drain', 'guide'].every(set => start.count(HARM, set).value > compared.count(HARM, set, 'start-up-bug').value));
-  s.claim('same outcomes in both networks', ['guide', 'combined'].every(set => {
-    const reducedRisk = compared.count(HARM, set, 'unintended-change').value / compared.seeds;
-    return change.count(HARM, set).value / change.seeds === reducedRisk;
-  }));
 }
 
 /** @param {Section} s */
@@ -84,7 +82,6 @@ function otherSizes(s) {
     ['Non-determinism in 0.1% of chunks', 'rare', 'chance-0.1'],
     ['Stale cache in 0.1% of chunks', 'rare', 'cache-0.1'],
     ['Stale cache after 1,000 blocks', 'long-memory', 'cache-long'],
-    ['Start-up bug in 20% of chunks', 'other-sizes', 'start-20'],
   ];
   s.table(['Bug', "HCU by Flow's guide", 'Combined', 'One by one, with a wait of 5 min'],
     () => rows.map(([label, scenario, condition]) => [
@@ -93,10 +90,8 @@ function otherSizes(s) {
       whole(oneByOne.count(HARM, 'one-by-one', condition)),
     ]));
   s.fill`out of ${common([oneByOne.seeds, ...rows.map(row => study(`bug-plans/${row[1]}`).seeds)])}, that halted`;
-  s.fill`its runs last ${minutes(most(oneByOne.values('run-length')))} min`;
   const slowCache = { condition: 'cache-long' };
   s.claim('In every run, three of the seven', common(oneByOne.values('execution-nodes-diverged', slowCache)) === 3);
-  s.claim('None of these runs halted', oneByOne.never('halted', slowCache));
   s.given('only 5 min', 'after 1,000 blocks');
 }
 
@@ -118,10 +113,12 @@ function oldVerifiers(s) {
     KINDS.filter(kind => !one.never('incorrect-seal', { set: `${kind}+executors-only+0` })).join();
   s.claim('seals it anyway', sealedKinds(usual) === KINDS.join());
   s.claim('sealed even if all nodes require', sealedKinds(verified) === 'register');
-  s.given('7 execution nodes', 'chance of 2%', 'first 100 blocks', '4 verifiers');
+  s.given('affects 2%', 'first 100 blocks');
 }
 
+/** @type {Fillers} */
 export const plans = {
+  'Bugs under other upgrade plans': s => s.given('7 execution nodes'),
   'How do other plans compare?': comparison,
   'What if a release that changes results has a bug?': breakingRelease,
   'Which bugs get past every plan?': otherSizes,

@@ -1,5 +1,5 @@
 // The findings on rolling and rejoining nodes.
-import { common, decimals, outOf, percent, significant, sum, tenths, unseenRisk, whole } from '../figures.js';
+import { common, decimals, outOf, percent, significant, sum, tenths, whole } from '../figures.js';
 import { study } from '../studies.js';
 
 /** @import { Section } from '../section.js' */
@@ -28,7 +28,8 @@ function riskTable(s) {
     () => curves.map((curve, i) => [shares[i], ...curve.risks.map(risk => `${formulaRisk(risk)}%`)]));
   const diverged = sum(curves.map(curve => curve.diverged)), expected = sum(curves.map(curve => curve.expected));
   s.fill`row, ${whole(diverged)} starts diverged, and the formula expects ${whole(expected)}`;
-  s.claim('up to a day old agree', curves.every(curve =>
+  s.fill`md) ${starts.fact('compression')} times`;
+  s.claim('agree: in', curves.every(curve =>
     curve.censored === 0 && Math.abs(curve.diverged - curve.expected) < 2 * Math.sqrt(curve.expected)));
 }
 
@@ -37,13 +38,8 @@ function exposedStarts(s) {
   riskTable(s);
   s.fill`about ${chunkRate()} chunks per second`;
   s.fill`in ${starts.seeds} runs per row`;
-  s.fill`md) ${starts.fact('compression')} times`;
-  const [diverged, exposed] = ['events', 'total'].map(column => common(study('risk-per-start/approvals')
-    .rows('estimates.csv', { metric: 'diverged-per-exposed-start' }).map(row => row[column])));
-  s.fill`with either setting, ${diverged} of ${exposed} exposed starts`;
-  s.claim('no execution node diverged in any other situation',
-    starts.fact('exposure').every(arm => arm.otherDiverged === 0));
-  s.given('1.6 transactions');
+  s.claim('Required approvals', new Set(study('risk-per-start/approvals')
+    .rows('estimates.csv', { metric: 'diverged-per-exposed-start' }).map(row => row.value)).size === 1);
 }
 
 const today = study('two-days-by-operator/two-days-by-operator'), other = study('mainnet-upgrade/hcu-or-rolling');
@@ -61,53 +57,26 @@ function twoDays(s) {
   s.table(['Strategy', 'Diverged execution nodes per upgrade, of 7', 'Exposed starts per upgrade',
     'Risk per exposed start', 'Runs that halted'], () => [
     ['HCU, as in flow-go', ...cells(today)],
-    ['HCU in which verifiers also stop at the height', ...cells(other, 'hcu')],
     [`\`rolling\`, over the ${tenths((untilSeconds - fromSeconds) / 3600)} h observed`,
       twoDigits(other.estimate('diverged-per-upgrade', 'rolling')), 'not applicable', '',
       outOf(other.count('halted', 'rolling'))],
   ]);
-  const exposures = [today.estimate('exposed-starts'), other.estimate('exposed-starts', 'hcu')];
-  s.claim('the same exposed starts', exposures[0].value === exposures[1].value);
   causes(s);
-  differences(s);
-  rareHalts(s);
   const changedPerDay = today.fact('chunksPerSecond') * 86_400 * 0.00001;
-  for (const phrase of ['about two a day', 'two chunks a day']) s.claim(phrase, whole(changedPerDay) === '2');
+  s.claim('about two a day', whole(changedPerDay) === '2');
   s.claim('its runs often halted', other.count('halted', 'rolling').value > other.seeds / 2);
   s.fill`happened in ${whole(today.symptom('stuck-nodes'))} of the ${today.seeds} runs`;
-  s.claim("No run of flow-go's HCU halted", today.never('halted'));
-  s.fill`could be up to ${percent(unseenRisk(today.seeds))}%`;
   s.fill`actions ${today.fact('compression')} times shorter`;
-  s.given('0.001% of chunks', '7 execution nodes and 19 verifiers', 'factor of 18', 'factor of 8', 'up to 2.6 days');
+  s.given('0.001% of chunks', 'up to 2.6 days');
 }
 
 /** @param {Section} s */
 function causes(s) {
-  const { kinds: { restore, join, restart }, otherDiverged } = common(today.fact('exposure'));
+  const { restore, join } = common(today.fact('exposure')).kinds;
   const [restored, joined] = [restore, join].map(kind => decimals(2, 1 / today.seeds)(kind.diverged));
   s.fill`restores cause ${restored} diverged nodes per upgrade, and joins ${joined}`;
-  s.given('every 10 days', 'every 30 days');
-  s.claim('routine restarts are never exposed', !restart && otherDiverged === 0);
+  s.given('every 30 days');
   s.fill`In ${join.starts} of ${today.seeds} runs, the joining node starts with the new software`;
-}
-
-/** @param {Section} s */
-function differences(s) {
-  const [collection, sealing] = ['collection-stall', 'sealing-stall'].map(kind => outOf(other.symptom(kind, 'hcu')));
-  s.fill`collection stalled in ${collection} runs`;
-  s.fill`Sealing stalled in ${sealing}`;
-  s.given('2 min instead of 10 s');
-  s.claim('access nodes were offline', other.fact('collectionOutageCause') === 'unavailable-access-nodes');
-  s.claim('resumed each time', other.never('halted', { set: 'hcu' }));
-}
-
-/** @param {Section} s */
-function rareHalts(s) {
-  const halts = study('mainnet-upgrade/two-days-halts').fact('screenedHalts');
-  const risky = halts.strata.filter(one => one.fewestLost >= 3);
-  s.claim('Its runs had no halt', halts.strata.every(stratum => stratum.events === 0));
-  s.fill`under ${Math.ceil(10_000 * sum(risky.map(stratum => stratum.high)))} per 10,000 upgrades`;
-  s.fill`all halts is ${Math.ceil(100 * halts.high)} per 100 upgrades`;
 }
 
 export const rejoining = {

@@ -2,10 +2,11 @@
 import { common, decimals, mean, minutes, outOf, percent, significant, whole } from '../figures.js';
 import { study } from '../studies.js';
 
+/** @import { Fillers } from '../page.js' */
 /** @import { Section } from '../section.js' */
 
 export const HARM = 'halt-or-incorrect-seal', HARMS = ['halted', 'incorrect-seal'];
-const PROCEDURE_NAMES = ["Flow's guide (`guide`)", 'Fast restarts (`at-height`)', 'Drain (`drain`)'];
+const PROCEDURE_NAMES = ["Flow's guide", 'Fast restarts', 'Drain'];
 const PROCEDURES = ['guide', 'at-height', 'drain'];
 const SHARES = ['0.01%', '1%', '100%'];
 
@@ -24,7 +25,7 @@ const riskOfGuide = () =>
 const downtime = (procedure, share) => mainnet.estimate('sealing-lost', `${procedure}+chunks-affected=${share}`);
 
 /** The share of changed chunks from which a drain loses less time than fast restarts. */
-export const drainThreshold = () =>
+const drainThreshold = () =>
   common(required.fact('breakEvens').filter(one => one.above === 'drain' && one.below === 'at-height')).share;
 
 /** The share at which fast restarts lose as much as a drain with their operators.
@@ -49,7 +50,6 @@ function procedures(s) {
     ['1%, if all nodes require approvals', ...PROCEDURES.map(set => `${expectedMinutes(set)} min`)],
   ]);
   s.claim('do not drain', SHARES.every(share => downtime('guide', share).value < downtime('drain', share).value));
-  s.claim('stops sealing for about a minute', SHARES.every(share => minutes(downtime('drain', share)) === '1'));
   s.claim(`none of ${mainnet.seeds} runs per case halted or sealed`, mainnet.never(HARM));
   s.fill`from ${required.seeds} runs. For Flow's guide, that risk is ${percent(riskOfGuide())}%`;
   s.fill`over about ${significant(1, 100)(drainThreshold())}% of chunks`;
@@ -58,16 +58,14 @@ function procedures(s) {
   s.fill`they lose ${fast} min at 1% of chunks, and a drain ${drain} min`;
   const outage = common(required.rows('halt-risk.csv').map(row => Number(row['outage [s]'])));
   s.fill`need ${minutes(outage)} min to repair`;
-  s.given('within 5 min', 'within 10 s', 'within 1 min', '40 s behind', '11% on mainnet', 'takes 10 s', 'needs 8 s',
-    '5 execution nodes and 19 verifiers', 'December 2026', 'about 8 min', '1.6 transactions');
+  s.given('within 5 min', 'within 10 s', 'within 1 min', '40 s behind');
 }
 
 /** @param {Section} s */
 function mistakes(s) {
   const late = study('procedures/absent').estimate('sealing-lost', 'drain');
   s.fill`20 min late raised the median downtime to ${whole(late)} s`;
-  s.fill`left ${whole(mean(study('procedures/hazards').values('emergency-seals', { set: 'auto-upgrade' })))} seals`;
-  s.claim('No drain halted', ['hazards', 'absent'].every(name => study(`procedures/${name}`).never('halted')));
+  s.claim('without a halt', study('procedures/absent').never('halted'));
   earlyNodes(s);
 }
 
@@ -77,14 +75,12 @@ function earlyNodes(s) {
   s.table(['Early execution nodes, of 5', 'Approvals', 'Drains that halted', 'Drains with an incorrect seal'], () => [
     ['calm', '2', 'As on mainnet'], ['four', '4', 'As on mainnet'], ['four-all-require', '4', 'Required by all nodes'],
   ].map(([condition, ...labels]) => [...labels, ...HARMS.map(harm => outOf(early.count(harm, 'drain', condition)))]));
-  s.claim('Two early nodes can halt', early.count('halted', 'drain').value > 0);
-  s.claim('mainnet seals their incorrect', early.count('incorrect-seal', 'drain', 'four').value === early.seeds);
   s.claim('Fast restarts do not protect', !early.never('halted', { set: 'at-height' }));
   s.given('1% of chunks');
 }
 
 function mechanismRows() {
-  const all = ['hcu-today', 'hcu-verifiers-stop', 'hcu-max-version', 'protocol-version']
+  const all = ['hcu-today', 'hcu-max-version', 'protocol-version']
     .map(name => common(study('scenarios/limitations').fact('mechanisms').filter(one => one.name === name)));
   /** @param {number} limitation */
   const removes = limitation => all.map(one => one.removes.includes(limitation) ? 'yes' : 'no');
@@ -98,22 +94,18 @@ function mechanismRows() {
     ['Execution pause, if a node needs 20 s to switch software', ...all.map(one => `${whole(one.pausedSeconds)} s`)],
     ['Unsafe orderings of an execution node', ...unsafe('execution')],
     ['Unsafe orderings of a verifier', ...unsafe('verification')],
-    ['Exists in flow-go for execution rules', ...all.map(one => one.inFlowGo)],
   ];
 }
 
 /** @param {Section} s */
 function mechanisms(s) {
-  s.table(['', "Today's HCU", 'HCU in which verifiers also stop', 'The same, with a maximum version',
-    '`protocol-version`'], mechanismRows);
-  const verifier = common(study('procedures/orderings').fact('mechanisms')).verification;
-  s.fill`${verifier.unsafe} of a verifier's ${verifier.total} orderings`;
-  const early = study('procedures/early-nodes');
-  s.fill`nodes, ${outOf(early.count(HARM, 'hcu'))} runs of today's HCU`;
-  s.claim('also protects against nodes', early.never(HARM, { set: 'max-version' }));
+  s.table(['', "Today's HCU", 'Maximum version, and verifiers also stop', '`protocol-version`'],
+    mechanismRows);
+  s.claim("only today's HCU exists there", study('scenarios/limitations').fact('mechanisms')
+    .every(one => (one.inFlowGo === 'yes') === (one.name === 'hcu-today')));
   const { unsafe, total } = common(study('late-stop/late-stop-orderings').fact('mechanisms')).execution;
   s.fill`${unsafe} of an execution node's ${total} orderings`;
-  s.given('0.42.1', "25 of mainnet's 37 HCUs", 'version (3)');
+  s.given("25 of mainnet's 37 HCUs", 'version (3)');
 }
 
 /** @param {Section} s */
@@ -122,7 +114,7 @@ function liveApprovals(s) {
   const sets = [['None', 'no-change'], ['One', 'one-node'], ['All but one', 'all-but-one'],
     ['All at once', 'all-at-once'], ['All in turn, within a minute', 'all-in-turn']];
   s.table(['Nodes set to zero', 'Verifiers work', 'All verifiers fail before the change',
-    'All verifiers fail after the change'], () => sets.map(([label, set]) => [`${label} (\`${set}\`)`,
+    'All verifiers fail after the change'], () => sets.map(([label, set]) => [label,
     ...['calm', 'stall-before', 'stall-after'].map(condition => outOf(live.symptom('halt', set, condition)))]));
   s.claim('Only before sealing stalls',
     sets.every(([, set]) => live.symptom('halt', set, 'stall-before').value === live.seeds));
@@ -138,8 +130,6 @@ function liveApprovals(s) {
   s.fill`upgrade late, sealing halted in ${unchanged} runs`;
   s.fill`nodes, it halted in ${dropped}`;
   s.claim('Sealing then resumed in every run', lagging.symptom('halt', 'restored').value === 0);
-  s.fill`a stall of up to ${whole(lagging.symptom('sealing-stall', 'restored').size)} s`;
-  s.given('after 1 min', 'December 2026', 'at least 11%', '5% of chunks');
 }
 
 /** @param {string} scenario */
@@ -147,29 +137,23 @@ const harmsOf = scenario => HARMS.map(harm => outOf(study(`rule-switches/${scena
 
 /** @param {Section} s */
 function otherFailures(s) {
-  s.table(['If', 'Then', 'Runs that halted', 'Runs with an incorrect seal'], () => [
-    ['Nodes do not stop at the height, but each switches its rules once the chain tells it that the height has passed',
-      'Execution nodes and verifiers switch at different blocks', ...harmsOf('flag-when-known')],
-    ['The height is compiled into the release, and a second release postpones it',
-      'Execution forks if two of five execution nodes still run the first release', ...harmsOf('height-moved')],
-    ['The new rules begin as soon as enough consensus nodes have upgraded',
-      'Sealing halts if most execution nodes have not upgraded by then', ...harmsOf('executors-not-asked')],
+  s.table(['Plan', 'Runs that halted', 'Runs with an incorrect seal'], () => [
+    ['Each node switches its rules once it learns that the height has passed', ...harmsOf('flag-when-known')],
+    ['A second release postpones a compiled-in height, and two of five execution nodes still run the first',
+      ...harmsOf('height-moved')],
+    ['The new rules begin once enough consensus nodes have upgraded, but most execution nodes have not',
+      ...harmsOf('executors-not-asked')],
   ]);
   s.claim('every run of all three halts', ['flag-when-known', 'height-moved', 'executors-not-asked'].every(name =>
     study(`rule-switches/${name}`).values('halted', { condition: 'all-require' }).every(halted => halted > 0)));
-  const migrations = study('migration/migration');
-  const [atHeight, beforehand] = ['hcu', 'rolling'].map(strategy => {
-    const [usual, migrating] = ['without', 'with']
-      .map(migration => mean(migrations.values('execution-lost', { set: `${strategy}+${migration}+1` })));
-    return whole(migrating - usual);
-  });
-  s.fill`A migration of 40 s adds ${atHeight} s, vs ${beforehand} s`;
   s.claim('cannot execute blocks from before', !study('later-processing/history-at-height').never('history-wrong'));
   s.claim('can give clients incorrect answers', !study('scripts/before-the-beacon').never('scripts-wrong'));
-  s.claim("any upgrade before the HCU's height", !study('scripts/own-version-passed-over').never('scripts-wrong'));
 }
 
+/** @type {Fillers} */
 export const upgrades = {
+  'Releases that change results': s =>
+    s.given('5 execution nodes and 19 verifiers', 'takes 10 s', 'needs 8 s', '1.6 transactions'),
   'Which upgrade procedure loses the least time?': procedures,
   'What can go wrong in a drain?': mistakes,
   'Which other upgrade plans go wrong?': otherFailures,

@@ -44,15 +44,14 @@ function assertFails(result, ...patterns) {
   assert.equal(result.status, 1);
 }
 
-test('an edited cell, figure or runbook is named, and is written again', t => {
-  const copy = checkout(t), runbook = 'docs/examples/next-upgrade-rolling.md';
+test('an edited cell or figure is named, and is written again', t => {
+  const copy = checkout(t);
   copy.edit('docs/findings/flags.md', /^\| Healthy \| /m, '$&1');
   copy.edit('README.md', /become final /, '$&1');
-  copy.edit(runbook, /^# Upgrade/, '# Move');
-  assertFails(copy.call('check'), 'README.md, "Findings":\n  differs', `${runbook}:\n  differs`,
+  assertFails(copy.call('check'), 'README.md, "Findings":\n  differs',
     'docs/findings/flags.md, "How can transactions get faster\\?":\n  differs');
   assert.equal(copy.call('pages').status, 0);
-  for (const page of ['docs/findings/flags.md', 'README.md', runbook]) assert.equal(read(copy.at(page)), read(page));
+  for (const page of ['docs/findings/flags.md', 'README.md']) assert.equal(read(copy.at(page)), read(page));
 });
 
 test('another processing time in a scenario makes its table stale', t => {

@@ -59,7 +59,7 @@ test('a table comes with its command', () => {
 
 test('a finding has its tables in order, and the commands of its tables and sentences', () => {
   const [tabled, quoted] = ['first', 'second'].map(command => studyPrinting('old 4, new 9', command));
-  const part = render('| x |\n\n| y |\n\n### Commands\n\n```sh\n```\n\n### Assumptions\n\nIt took 1 s.', s => {
+  const part = render('| x |\n\n| y |\n\n```sh\n```\n\nIt took 1 s.', s => {
     for (const set of ['old', 'new']) s.table([set], () => [[whole(tabled.estimate('time', set))]]);
     s.fill`took ${whole(quoted.estimate('time', 'old'))} s`;
   });
