@@ -22,11 +22,14 @@ internal sealed class SourceFiles
     private readonly string displayFolder;
 
     /// <summary>Loads the scenario file.</summary>
-    public SourceFiles(string path)
+    public SourceFiles(string path) : this(InputFile.Read(path, path, problem => new ScenarioException(problem)), path)
     {
-        Root = InputFile.Read(path, path, problem => new ScenarioException(problem));
-        folder = Path.GetDirectoryName(Path.GetFullPath(path))!;
-        displayFolder = Path.GetDirectoryName(path) ?? "";
+    }
+
+    /// <summary>Takes the text of a scenario file that is yet to be saved at a path.</summary>
+    public SourceFiles(string path, string text)
+        : this(InputFile.Of(path, System.Text.Encoding.UTF8.GetBytes(text)), path)
+    {
     }
 
     /// <summary>Takes an in-memory scenario; its references are relative to the working directory.</summary>
@@ -35,6 +38,13 @@ internal sealed class SourceFiles
         Root = root;
         folder = Path.GetFullPath(".");
         displayFolder = "";
+    }
+
+    private SourceFiles(InputFile root, string path)
+    {
+        Root = root;
+        folder = Path.GetDirectoryName(Path.GetFullPath(path))!;
+        displayFolder = Path.GetDirectoryName(path) ?? "";
     }
 
     private SourceFiles(PackedFiles files) : this(InputFile.Of(files.Name, files.Root)) => packedFiles = files.Included;

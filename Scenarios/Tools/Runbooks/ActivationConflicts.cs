@@ -22,7 +22,8 @@ internal sealed class ActivationConflicts
 {
     private const string SealingHalts = "and sealing halts unless two others remain";
 
-    private readonly RunbookRequest request;
+    private readonly Occasion occasion;
+    private readonly bool isSpork;
     private readonly FleetSchedule plan;
     private readonly SnapshotVersions snapshot;
 
@@ -32,36 +33,50 @@ internal sealed class ActivationConflicts
     /// <summary>The latest beacon once governance has done its part of the plan.</summary>
     private readonly ServiceEvent.VersionBeacon beacon;
 
-    private ActivationConflicts(RunbookRequest request, SnapshotVersions snapshot)
+    private ActivationConflicts(Occasion occasion, SnapshotVersions snapshot, FleetSchedule plan, bool isSpork)
     {
-        (this.request, plan, this.snapshot) = (request, request.Plan, snapshot);
+        (this.occasion, this.snapshot, this.plan, this.isSpork) = (occasion, snapshot, plan, isSpork);
         if (plan.Boundary is { } version && snapshot.Height is { } snapshotHeight)
-            plannedBoundary = new PlannedBoundary(request, snapshot, version, new Height(snapshotHeight));
+            plannedBoundary = new PlannedBoundary(occasion, snapshot, version, new Height(snapshotHeight));
         beacon = plannedBoundary?.Beacon ?? new ServiceEvent.VersionBeacon(snapshot.Boundaries, 0);
     }
 
-    private IEnumerable<NodeSpec> Executors => request.Inventory.NodesOf(Role.Execution);
+    private IEnumerable<NodeSpec> Executors => plan.Inventory.NodesOf(Role.Execution);
 
     /// <summary>All conflicts, those that block the plan first; none without a snapshot.</summary>
-    public static IReadOnlyList<ActivationConflict> FindAll(
-        RunbookRequest request) => request.SnapshotVersions is { } snapshot
-        ? [.. new ActivationConflicts(request, snapshot).FindConflicts()
-            .OrderByDescending(conflict => conflict.IsBlocking)]
-        : [];
+    public static IReadOnlyList<ActivationConflict> FindAll(Occasion occasion, FleetSchedule plan, bool isSpork) =>
+        occasion.Snapshot is { } snapshot
+            ? [.. new ActivationConflicts(occasion, snapshot, plan, isSpork).FindConflicts()
+                .OrderByDescending(conflict => conflict.IsBlocking)]
+            : [];
+
+    /// <summary>The conflicts of a plan that the user wrote as a scenario.</summary>
+    public static IReadOnlyList<ActivationConflict> FindAll(Occasion occasion, TestedPlan plan)
+    {
+        IReadOnlyList<NodeSpec> nodes = plan.Run.Spec.Nodes;
+        Inventory inventory = new("", nodes,
+            [.. nodes.Select((_, index) => plan.Upgrade.InitialImageOf(index).Version!)], plan.Release.Version!);
+        FleetSchedule schedule = new(inventory, plan.Old.Version!, [])
+        {
+            Boundary = plan.Boundary?.Call is ContractCall.SetBoundary set
+                ? SemanticVersion.Parse(set.Boundary.Version) : null,
+        };
+        return FindAll(occasion, schedule, isSpork: plan.Upgrade.Strategy.Spork is not null);
+    }
 
     private IEnumerable<ActivationConflict> FindConflicts()
     {
         SemanticVersion[] installedBuilds = [.. Executors.Except(plan.KeptNewer.Select(kept => kept.Node))
-            .Select(node => BuildOf(node, request.Inventory.Target))];
+            .Select(node => BuildOf(node, plan.Inventory.Target))];
         SemanticVersion[] revertedBuilds = [.. plan.NodesIn(StepKind.Revert).Intersect(Executors)
             .Select(node => BuildOf(node, plan.PreviousVersion))];
         SemanticVersion[] currentBuilds = [.. Executors.Except(plan.NodesIn(StepKind.Revert))
-            .Select(node => BuildOf(node, request.Inventory.CurrentVersionOf(node))), .. revertedBuilds];
+            .Select(node => BuildOf(node, plan.Inventory.CurrentVersionOf(node))), .. revertedBuilds];
 
         // Nodes that revert are meant to stop at a boundary that lies ahead, so only a passed one counts for them.
         IEnumerable<SemanticVersion> revertedAndStopped =
             revertedBuilds.Where(build => FindStop(build) is { BlocksAhead: null });
-        SemanticVersion oldestInstalled = installedBuilds.Concat(revertedAndStopped).Min() ?? request.Inventory.Target;
+        SemanticVersion oldestInstalled = installedBuilds.Concat(revertedAndStopped).Min() ?? plan.Inventory.Target;
         Stop? plannedStop = FindStop(oldestInstalled);
         IEnumerable<Stop> currentStops = currentBuilds.Order().Select(FindStop).OfType<Stop>()
             .DistinctBy(stop => stop.Height)
@@ -79,7 +94,7 @@ internal sealed class ActivationConflicts
     private ActivationConflict CheckInstalledBuild(Stop stop, bool isOnExecutors)
     {
         string fact = stop.Description;
-        if (request.Strategy is BySpork)
+        if (isSpork)
             return new($"{fact} Execution nodes stop if the new network announces it again.");
         if (!isOnExecutors) return new($"{fact} Install it on no execution node.");
         if (stop.BlocksAhead is not { } blocks)
@@ -105,7 +120,7 @@ internal sealed class ActivationConflicts
                 + $"{snapshot.BoundaryList}. The beacon would be invalid: no node would learn of the plan's boundary, "
                 + "and every block's system transaction would fail, which also prepares the next epoch. Have "
                 + "governance delete or change the other boundary first.", IsBlocking: !boundary.IsEstimated);
-        if (boundary.ExistingVersion?.WithoutBuild().CompareTo(request.Inventory.Target) > 0)
+        if (boundary.ExistingVersion?.WithoutBuild().CompareTo(plan.Inventory.Target) > 0)
             return new($"{subject} and so replaces the boundary of a newer release, {boundary.ExistingVersion}. Choose "
                 + "another height, unless that upgrade is cancelled.");
         return null;
@@ -120,14 +135,14 @@ internal sealed class ActivationConflicts
                 + "Check the versions in the node list.");
 
         // No old build runs after a spork.
-        if (request.Strategy is BySpork && SecondsOf(blocks) > snapshot.SecondsUntil(request.At)) return null;
+        if (isSpork && SecondsOf(blocks) > snapshot.SecondsUntil(occasion.At)) return null;
         string outcome = $"{fact} Execution nodes on that build stop there, {DescribeTimeOf(blocks)}, {SealingHalts}.";
         if (plannedBoundary is not null)
             return new(Invariant($"{outcome} That is {(plannedBoundary.IsEstimated ? "about " : "")}")
                 + Invariant(
                     $"{plannedBoundary.Height.Value - stop.Height.Value:N0} blocks before the plan's height. Plan the ")
                 + "upgrade for that boundary's height and time, or have governance delete it.");
-        return new(request.Strategy is BySpork
+        return new(isSpork
             ? $"{outcome} Have governance delete that boundary, or spork earlier."
             : $"{outcome} If the boundary marks a change of execution results, nodes that are upgraded before it "
                 + "diverge. Use --strategy hcu for that height, or have governance delete the boundary.");
@@ -138,7 +153,7 @@ internal sealed class ActivationConflicts
         ulong views = upgrade.ActivationView.Value - snapshot.View;
         string fact = Invariant($"Protocol version {upgrade.Version} is already set to activate at view ")
             + Invariant($"{upgrade.ActivationView.Value}, {DescribeTimeOf(views)}.");
-        if (request.Strategy is BySpork && SecondsOf(views) > snapshot.SecondsUntil(request.At))
+        if (isSpork && SecondsOf(views) > snapshot.SecondsUntil(occasion.At))
             return new($"{fact} A spork's root has no pending version, so that activation will not take place. Begin "
                 + "only if the root has that version, or governance will set it again.");
         return new($"{fact} Nodes whose build does not support it exit there, whatever this runbook's checks say, "
@@ -147,7 +162,7 @@ internal sealed class ActivationConflicts
     }
 
     private SemanticVersion BuildOf(NodeSpec node, SemanticVersion version) =>
-        NodeImage.ReportedVersion(version, request.Inventory.BuildSuffixOf(node));
+        NodeImage.ReportedVersion(version, plan.Inventory.BuildSuffixOf(node));
 
     /// <summary>Where an execution node with a build stops; null if it does not.</summary>
     private Stop? FindStop(SemanticVersion build)
@@ -158,14 +173,14 @@ internal sealed class ActivationConflicts
             height.Value > snapshot.Height ? height.Value - snapshot.Height : null);
     }
 
-    private double SecondsOf(ulong views) => request.ChainLengths.SecondsOf(views);
+    private double SecondsOf(ulong views) => occasion.ChainLengths.SecondsOf(views);
 
     /// <summary>When the chain will be a number of views or blocks past the snapshot, as in "about 2 h after the
     /// snapshot (30 min before the upgrade's time)".</summary>
     private string DescribeTimeOf(ulong views)
     {
         string after = $"about {Words.Time(SecondsOf(views))} after the snapshot";
-        return SecondsOf(views) - snapshot.SecondsUntil(request.At) is { } secondsAfterUpgrade
+        return SecondsOf(views) - snapshot.SecondsUntil(occasion.At) is { } secondsAfterUpgrade
             ? $"{after} ({Words.Time(Math.Abs(secondsAfterUpgrade))} "
                 + $"{(secondsAfterUpgrade < 0 ? "before" : "after")} the upgrade's time)"
             : after;

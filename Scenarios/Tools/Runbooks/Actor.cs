@@ -5,5 +5,5 @@ internal static class Actor
 {
     public const string Coordinator = "coordinator", Governance = "governance", All = "all operators";
     public const string Execution = "execution operators", Verification = "verification operators";
-    public const string Consensus = "consensus operators", Owner = "the node's operator";
+    public const string Consensus = "consensus operators";
 }

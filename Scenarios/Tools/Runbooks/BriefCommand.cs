@@ -1,6 +1,6 @@
 using System.Text;
 using System.Threading;
-using FlowSim.Analysis.Report.Html;
+using FlowSim.Analysis.Measures;
 using FlowSim.Scenarios.Evaluation;
 using FlowSim.Scenarios.Format;
 using FlowSim.Scenarios.Output;
@@ -11,212 +11,131 @@ using FlowSim.Scenarios.Running;
 
 namespace FlowSim.Scenarios.Runbooks;
 
-/// <summary>The <c>brief</c> command: generates an upgrade runbook for node operators.</summary>
-/// <remarks>It writes the node scripts and a draft, and for an HCU compares procedures. It then simulates the plan with
-/// its variants (the rehearsals), simulates the recovery from each failure that they showed, and writes the final
-/// runbook with its evidence. The simulations are ordinary scenario files, which it treats as <c>run</c>
-/// does.</remarks>
-/// <param name="options">The run options; their file is the node list.</param>
-/// <param name="output">Receives the verdict and the files, and progress unless the options redirect it.</param>
+/// <summary>The <c>brief</c> command: simulates an upgrade plan, tries it against mishaps, and writes the result with
+/// the plan's steps as a runbook. From a node list, it first writes the plan as a scenario.</summary>
+/// <param name="options">The run options; their file is the node list or the scenario file.</param>
+/// <param name="command">The command line, for the headers of the scenario files.</param>
+/// <param name="output">Receives the screen, and progress unless the options redirect it.</param>
 /// <param name="columns">The terminal width; null if output is redirected.</param>
+/// <param name="cancel">Cancels the simulation; finished runs stay cached.</param>
 internal sealed class BriefCommand(
-    RunbookRequest request, RunOptions options, TextWriter output, TextWriter error, int? columns)
+    RunOptions options, string command, TextWriter output, TextWriter error, int? columns, CancellationToken cancel)
 {
+    public const int DefaultSeeds = 10;
+
     private const string RunbookPage = "brief";
 
-    /// <summary>Where an unfinished runbook goes if it would replace a finished one.</summary>
-    private const string DraftPage = "brief-draft";
+    private readonly BriefRuns runs =
+        new(options, options.ProgressOutput?.Writer ?? output, TextWriter.Synchronized(error), columns, cancel);
 
-    private readonly TextWriter error = TextWriter.Synchronized(error);
-    private readonly TextWriter progress = options.ProgressOutput?.Writer ?? output;
-    private readonly RunbookRequest checkedRequest = request.Validated();
-
-    /// <summary>Simulates the uncached runs and writes the runbook.</summary>
-    /// <param name="command">The command line, for the scenario file's header.</param>
-    /// <param name="cancel">Cancels the simulation; finished runs stay cached.</param>
+    /// <summary>Tries the plan of a scenario file.</summary>
+    /// <param name="readOccasion">Reads the options on the real upgrade, which depend on the plan.</param>
     /// <returns>One of <see cref="ExitCode"/>.</returns>
-    public int Run(string command, CancellationToken cancel)
+    public int Run(Func<TestedPlan, Occasion> readOccasion)
     {
-        RunbookRequest upgrade = checkedRequest;
-        string name = $"{Path.GetFileNameWithoutExtension(options.File)}-{upgrade.Strategy.Name}.yaml";
-        string file = Path.Combine(options.Out, name);
-        // Open the results folder first, so that its problems are reported before anything is written.
-        ResultsFolder folder = new(options.Out, line => error.Write(line + "\n"), hasFigures: false);
-        string[] scripts = [.. NodeScripts.CalledBy(upgrade).Append(NodeScripts.CompareScript)];
-        NewFile.Reserve([file, StudyPathOf(file), ProceduresPathOf(file)]);
-        folder.Reserve(file,
-            [.. scripts, .. ((string[])[RunbookPage, DraftPage, EvidenceSheet.PageName])
-                .SelectMany(ResultsFolder.FilesOf)]);
-        foreach (string script in scripts)
-            folder.Write(file, script, stream => stream.Write(Encoding.UTF8.GetBytes(NodeScripts.TextOf(script))));
-        if (new BriefSheet(upgrade, outcomes: []) is { NeedsNoRuns: true } sheetWithoutRuns)
+        var file = ScenarioFile.Load(options.File, options.Selection);
+        IReadOnlyList<PlannedRun> own = PlanChoice.SelectRuns(file, options.Selection);
+        string?[] nameParts = [Path.GetFileNameWithoutExtension(options.File), options.Selection.Scenario,
+            options.Selection.Set];
+        MishapFile mishaps = MishapFileOf(string.Join('-', nameParts.OfType<string>()
+            .Select((part, index) => index == 0 ? part : FileNames.FolderOf(part))));
+        TestedPlan plan = PlanChoice.Extract(file, own[0], mishaps);
+        Occasion occasion = readOccasion(plan);
+        ResultsFolder folder = Reserve(mishaps.Location, mishaps.Paths);
+        BriefResult result = new(plan, occasion, ActivationConflicts.FindAll(occasion, plan));
+        return Finish(result.IsBlocked ? result : Simulate(result, file, own, mishaps), folder, mishaps.Location);
+    }
+
+    /// <summary>Plans the upgrade of a node list, and tries that plan.</summary>
+    /// <returns>One of <see cref="ExitCode"/>.</returns>
+    public int Run(RunbookRequest request)
+    {
+        string name = $"{Path.GetFileNameWithoutExtension(options.File)}-{request.Strategy.Name}";
+        string path = PathOf(name), studyPath = PathOf($"{name}-study"), proceduresPath = PathOf($"{name}-procedures");
+        MishapFile mishaps = MishapFileOf(name);
+        ResultsFolder folder = Reserve(path, [path, studyPath, proceduresPath, .. mishaps.Paths]);
+        IReadOnlyList<ActivationConflict> conflicts =
+            ActivationConflicts.FindAll(request.Occasion, request.Plan, isSpork: request.Strategy is BySpork);
+        if (request is { Strategy: ByHeight, RequiresApprovals: true } && !conflicts.Any(one => one.IsBlocking))
         {
-            RemovePage(file, DraftPage);
-            RemovePage(file, EvidenceSheet.PageName);
-            Publish(upgrade, sheetWithoutRuns.Make(), folder, file, RunbookPage);
-            return ExitCode.Ok;
+            runs.Announce(request.ChosenTiming is null ? "Comparing procedures." : "Estimating the halt risk.");
+            request = request with { Comparison = new ProcedureStudy(request).Run(SimulateProcedures) };
+            if (request.Comparison is null) return runs.Code;
         }
 
-        bool comparesProcedures = upgrade is { Strategy: ByHeight, FixedTiming: null };
-        string draftPageName = HasFinishedPage(folder, file) ? DraftPage : RunbookPage;
-        Sheet draft = new BriefSheet(upgrade with { IsTimingUndecided = comparesProcedures }, outcomes: []).Make();
-        progress.Write($"Draft, until the simulation has finished: {folder.Write(file, draft, draftPageName)}\n");
-        string? studyPath = WriteStudy(upgrade, file, command);
-        FileResults? procedureResults = null;
-        if (upgrade.Strategy is ByHeight)
-        {
-            progress.Write(comparesProcedures ? "Comparing procedures.\n" : "Estimating the halt risk.\n");
-            ProcedureComparison? comparison = new ProcedureStudy(upgrade).Run(procedures =>
-            {
-                procedureResults = SimulateProcedures(ProceduresPathOf(file), command, procedures, cancel);
-                return procedureResults.Code is ExitCode.Ok ? procedureResults.Scenarios : null;
-            });
-            upgrade = upgrade with { Comparison = comparison };
-            if (upgrade.Comparison is null) return procedureResults!.Code;
-            progress.Write($"Simulating the chosen procedure, {upgrade.Comparison.Best.Name}, with all nodes.\n");
-        }
-
-        IReadOnlyList<RunbookScenario> rehearsals = upgrade.Strategy.Rehearsals(upgrade.AsSimulated);
-        RunbookScenario[] scenarios = [.. rehearsals, .. EmergencyCases.Rehearsals(upgrade.AsSimulated)];
-        FileResults results = SimulatePlan(upgrade, file, command, scenarios, isContinued: false, cancel);
-        string plannedScenario = rehearsals[0].Name;
-        if (results.Folder is null || !results.Outcomes.ContainsKey(plannedScenario)) return results.Code;
-        RunbookResult[] outcomes =
-            [.. rehearsals.Select(scenario => results.Outcomes.GetValueOrDefault(scenario.Name))
-                .OfType<RunbookResult>()];
-        RunbookScenario[] recoveryTrials =
-            [.. FailureCause.FindAll(upgrade, outcomes).Select(cause => cause.RecoveryTrial(upgrade))
-                .OfType<RunbookScenario>()];
-        if (results.Code == ExitCode.Ok && recoveryTrials.Length > 0)
-        {
-            progress.Write("Simulating the runbook's recovery steps.\n");
-            results =
-                SimulatePlan(upgrade, file, command, [.. scenarios, .. recoveryTrials], isContinued: true, cancel);
-            if (results.Folder is null) return results.Code;
-        }
-
-        string page = results.Code is ExitCode.Interrupted or ExitCode.InputOutputFailure ? draftPageName : RunbookPage;
-        if (page is RunbookPage) RemovePage(file, DraftPage);
-        progress.Write("\n");
-        Publish(upgrade, new BriefSheet(upgrade, outcomes).Make(), results.Folder, file, page);
-        if (page is RunbookPage)
-        {
-            Sheet evidence = new EvidenceSheet(upgrade, outcomes, results.Outcomes).Make();
-            output.Write($"Results and assumptions: {results.Folder.Write(file, evidence, EvidenceSheet.PageName)}\n");
-        }
-
-        output.Write($"Simulation report: {results.RunbookPage}\nScenarios: {file}\n");
-        if (procedureResults is not null)
-            output.Write(
-                $"{(comparesProcedures ? "Comparison of procedures" : "Halt risk")}: {procedureResults.RunbookPage}\n");
-        if (studyPath is not null) output.Write($"The execution nodes' plan as a study: {studyPath}\n");
-        return results.Code;
-    }
-
-    private static string StudyPathOf(string file) => $"{Path.ChangeExtension(file, null)}-study.yaml";
-
-    private static string ProceduresPathOf(string file) => $"{Path.ChangeExtension(file, null)}-procedures.yaml";
-
-    private void RemovePage(string file, string page) =>
-        ResultsFolder.Remove(options.Out, file, ResultsFolder.FilesOf(page));
-
-    /// <summary>Saves the runbook, and prints its verdict and its path.</summary>
-    private void Publish(RunbookRequest request, Sheet sheet, ResultsFolder folder, string file, string page)
-    {
-        SheetText.WriteOpening(output, sheet with { Summary = [.. sheet.Summary, .. Remarks(request, sheet)] },
-            columns);
-        output.Write($"Runbook: {folder.Write(file, sheet, page)} (as Markdown: {page}.md)"
-            + (sheet.Parts.Count == 0 ? "\n" : $"; send {Words.List(NodeScripts.CalledBy(request))} with it\n"));
-    }
-
-    /// <summary>What the runbook's author should know besides its opening.</summary>
-    private static IEnumerable<(string, string)> Remarks(RunbookRequest request, Sheet sheet)
-    {
-        foreach (string note in request.Epoch?.Notes ?? []) yield return ("Note", note);
-        if (sheet.Parts.Count == 0) yield break;
-        if (request.Strategy is ByHeight) yield return ("Release", EvidenceSheet.DescribeChangedShare(request));
-        if (request.Plan.StepWithTurns is not null)
-            yield return ("Restarts", EvidenceSheet.DescribeStateLoading(request));
-        if (request is { Strategy.HasDeadline: true, Plan.Steps.Count: > 0 })
-            yield return ("Activation",
-                $"{LateNodes.ActivationQuestion} {new LateNodes(request, request.Clusters).Verdict}");
-        List<string> missingOptions = [];
-        if (request.Announced is null) missingOptions.Add("--announced");
-        if (request.Contact is null) missingOptions.Add("--call");
-        if (request is { Plan.Boundary: not null, Height: null }) missingOptions.Add("--height");
-        if (request is { Strategy: ByProtocolVersion, ProtocolVersion: null }) missingOptions.Add("--protocol-version");
-        if (missingOptions.Count > 0) yield return ("Blanks to fill in", $"Use {Words.List(missingOptions)}.");
-    }
-
-    /// <summary>Saves a rolling upgrade's plan as a study, and returns its path; null for other plans.</summary>
-    private static string? WriteStudy(RunbookRequest request, string file, string command)
-    {
-        if (NodeByNode.RollingTimesOf(request) is not { } times) return null;
-        string studyPath = StudyPathOf(file), text = RollingStudy.FileOf(request, times, command);
-        NewFile.ReplaceText(studyPath, text);
-        return studyPath;
-    }
-
-    private static bool HasFinishedPage(ResultsFolder folder, string file)
-    {
-        string path = Path.Combine(folder.FolderOf(file), $"{RunbookPage}.html");
-        return File.Exists(path) && !File.ReadAllText(path).Contains(BriefSheet.DraftNotice);
-    }
-
-    private FileResults SimulatePlan(RunbookRequest request, string file, string command,
-        IReadOnlyList<RunbookScenario> scenarios, bool isContinued, CancellationToken cancel)
-    {
+        if (NodeByNode.RollingTimesOf(request) is { } times)
+            NewFile.ReplaceText(studyPath, RollingStudy.FileOf(request, times, command));
         string nodes = Path.GetRelativePath(options.Out, options.File).Replace('\\', '/');
-        FileResults results = WriteAndSimulate(options with { File = file },
-            RunbookScenario.FileOf(request, command, nodes, scenarios), isContinued, cancel);
-        return results with
+        NewFile.ReplaceText(path, RunbookScenario.FileOf(request, command, nodes, request.Strategy.Scenarios(request)));
+        var file = ScenarioFile.Load(path);
+        IReadOnlyList<PlannedRun> own = Plan.Of(file);
+        BriefResult result = new(PlanChoice.Extract(file, own[0], mishaps), request.Occasion, conflicts)
         {
-            Outcomes = results.Scenarios.ToDictionary(outcome => outcome.Result.Scenario, outcome => new RunbookResult(
-                    scenarios.First(scenario => scenario.Name == outcome.Result.Scenario),
-                    outcome.Runs)),
+            Request = request,
         };
-    }
+        return Finish(result.IsBlocked ? result : Simulate(result, file, own, mishaps), folder, path);
 
-    /// <summary>
-    /// Writes and simulates the scenarios that compare HCU procedures. Notes on the run plan are suppressed: they
-    /// advise edits, and the user did not write this file.
-    /// </summary>
-    private FileResults SimulateProcedures(string file, string command, IReadOnlyList<YamlMapping> scenarios,
-        CancellationToken cancel) =>
-        WriteAndSimulate(options with { File = file, PrintsCost = false },
-            BlockText.FormatGeneratedFile(command, RunbookScenario.HeaderAdvice, scenarios, StudyFormat.Key.Key, "sets",
-                "upgrade",
-                "images", "rollouts"), isContinued: true, cancel);
-
-    /// <summary>Writes a scenario file, and simulates and evaluates it as <c>run</c> does.</summary>
-    private FileResults WriteAndSimulate(RunOptions options, string text, bool isContinued, CancellationToken cancel)
-    {
-        NewFile.ReplaceText(options.File, text);
-        List<ScenarioOutcome> evaluated = [];
-        Batch batch = new(ScenarioFile.Load(options.File), options, progress, error, columns)
+        IReadOnlyList<Measurement[]>? SimulateProcedures(IReadOnlyList<YamlMapping> scenarios)
         {
-            // The HTML report is secondary to the runbook, so its path is printed later.
-            PrintsPage = false,
-            IsContinued = isContinued,
-        };
-        foreach (ScenarioOutcome outcome in batch.Simulate(batch.Plan, cancel).Select(runs => Evaluator.Evaluate(runs)))
-        {
-            evaluated.Add(outcome);
-            batch.Page.Add(outcome);
+            NewFile.ReplaceText(proceduresPath, BlockText.FormatGeneratedFile(command, RunbookScenario.HeaderAdvice,
+                scenarios, StudyFormat.Key.Key, "sets", "upgrade", "images", "rollouts"));
+            IReadOnlyList<ScenarioRuns>? simulated =
+                runs.Simulate(ScenarioFile.Load(proceduresPath), _ => true, hasConditions: true);
+            return runs.Code is ExitCode.Ok ? [.. simulated!.Select(scenario => scenario.Measured)] : null;
         }
-
-        return new FileResults(batch.Finish(), evaluated, evaluated.Count > 0 ? batch.Folder : null, batch.PageFile);
     }
 
-    /// <summary>The results of a scenario file.</summary>
-    /// <param name="Code">One of <see cref="ExitCode"/>.</param>
-    /// <param name="Scenarios">The scenarios that have runs.</param>
-    /// <param name="Folder">Where results go; null if there are none.</param>
-    /// <param name="RunbookPage">The path of the HTML report.</param>
-    private sealed record FileResults(int Code, IReadOnlyList<ScenarioOutcome> Scenarios, ResultsFolder? Folder,
-        string? RunbookPage)
+    private string PathOf(string name) => Path.Combine(options.Out, $"{name}.yaml");
+
+    private MishapFile MishapFileOf(string plan) => new(PathOf($"{plan}-mishaps"), command);
+
+    /// <summary>Reports any file that is in the way, before anything is simulated.</summary>
+    /// <param name="owner">The scenario file into whose folder the runbook goes.</param>
+    private ResultsFolder Reserve(string owner, IEnumerable<string> scenarioFiles)
     {
-        /// <summary>The runs of each simulated scenario, by scenario name.</summary>
-        public Dictionary<string, RunbookResult> Outcomes { get; init; } = [];
+        ResultsFolder folder = new(options.Out, line => error.Write(line + "\n"), hasFigures: false);
+        NewFile.Reserve(scenarioFiles);
+        folder.Reserve(owner, [.. NodeScripts.AllFiles, .. ResultsFolder.FilesOf(RunbookPage)]);
+        return folder;
+    }
+
+    /// <summary>Null if the simulation was stopped, or a run of the plan itself failed.</summary>
+    /// <param name="own">The plan's runs, and then those of any variant that was written with it.</param>
+    private BriefResult? Simulate(
+        BriefResult result, ScenarioFile file, IReadOnlyList<PlannedRun> own, MishapFile mishaps)
+    {
+        runs.Announce("Simulating the plan.");
+        HashSet<RunKey> keys = [.. own.Select(run => run.Key)];
+        IReadOnlyList<ScenarioRuns>? simulated =
+            runs.Simulate(file, run => keys.Contains(run.Key), hasConditions: false);
+        if (simulated is null || runs.Code is not ExitCode.Ok) return null;
+
+        ILookup<bool, Measurement> isOfPlan = simulated.SelectMany(scenario => scenario.Measured)
+            .Where(run => keys.Contains(run.Key)).ToLookup(run => run.Key.Scenario == own[0].Key.Scenario);
+        result = result with { File = file.Name, OwnRuns = [.. isOfPlan[true]], SlowRuns = [.. isOfPlan[false]] };
+        if (result.Fails) return result;
+
+        TestedPlan searched = ScaledFleet.Scale(result.Plan, mishaps);
+        MishapCatalogue catalogue = new(searched, new MishapEdits(searched, mishaps, result.OwnRuns));
+        int seeds = result.Request?.Seeds ?? options.Selection.Seeds ?? DefaultSeeds;
+        return new MishapSearch(searched, mishaps, runs, seeds).Run(catalogue.All) is { } trials
+            ? result with { Searched = searched, Mishaps = trials, MishapFile = mishaps.Location }
+            : null;
+    }
+
+    private int Finish(BriefResult? result, ResultsFolder folder, string owner)
+    {
+        if (result is null) return runs.Code;
+        string[] enclosed = NodeScripts.FilesFor(result.Plan);
+        foreach (string name in enclosed.Append(NodeScripts.CompareScript))
+            folder.Write(owner, name, stream => stream.Write(Encoding.UTF8.GetBytes(NodeScripts.TextOf(name))));
+        string page = folder.Write(owner, BriefSheet.Of(result), RunbookPage);
+
+        BriefScreen.Write(output, result, TerminalLines.WidthFor(columns));
+        if (result.Example is var (file, run))
+            output.Write($"Next: {CommandHint.CommandForRun("explain", options with { File = file }, run)}\n");
+        output.Write($"Runbook: {page} (as Markdown: {RunbookPage}.md)"
+            + (result.IsBlocked ? "\n" : $"; send {Words.List(enclosed)} with it\n"));
+        return runs.Code;
     }
 }

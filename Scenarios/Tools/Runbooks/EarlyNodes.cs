@@ -42,7 +42,7 @@ internal static class EarlyNodes
     /// chunk's verifiers, or if sealing does not wait for them.</summary>
     private static IEnumerable<(RestartBatches, SimDuration)> VerifierBatches(RunbookRequest request) =>
         from batches in RestartBatches.ByRole(AlreadyUpgraded(request, Role.Verification), request.RestartRule)
-        where request.RequiresApprovals && batches.Nodes.Count >= Preparations.VerifiersPerChunk
+        where request.RequiresApprovals && batches.Nodes.Count >= RestartRule.VerifiersPerChunk
         select (batches, RollingTimes.CeilingToMinutes(batches.LengthWith(RestartTimes.DefaultDowntime)));
 
     private static IEnumerable<NodeSpec> AlreadyUpgraded(RunbookRequest request, Role role) =>

@@ -16,6 +16,19 @@ internal sealed record ExecutionTurns(SimDuration RestartTime, RollingPlan? Soak
     /// <summary>The length of one turn.</summary>
     public SimDuration TurnLength => RestartTime + (SoakPlan?.Soak ?? SimDuration.Zero);
 
+    /// <summary>The turns of a downgrade. Nodes return one at a time only until sealing can do without the faulty
+    /// version. While two still run it, they can cause an execution fork, so the rest then return together.</summary>
+    public static ExecutionTurns OfDowngrade(RunbookRequest request, IEnumerable<NodeSpec> returning)
+    {
+        int trustedNodes = request.Inventory.NodesOf(Role.Execution).Except(returning).Count(RestartRule.HasWeight);
+        SimDuration restart =
+            RollingTimes.CeilingToMinutes(new RestartTimes(request).TimeUntilCaughtUp(RestartTimes.DefaultDowntime));
+        return new ExecutionTurns(restart, SoakPlan: null)
+        {
+            SingleNodeTurns = Math.Max(0, RestartRule.ReceiptsPerSeal - trustedNodes),
+        };
+    }
+
     /// <summary>Orders nodes so that operators alternate. Each operator's platform then meets the release early.
     /// </summary>
     public static NodeSpec[] AlternateOperators(IEnumerable<NodeSpec> nodes) =>
@@ -35,20 +48,19 @@ internal sealed record ExecutionTurns(SimDuration RestartTime, RollingPlan? Soak
         SoakPlan = SoakPlan is null ? null : new RollingPlan(clock.ToSimulated(SoakPlan.Soak)),
     };
 
-    /// <summary>One rollout per turn, each of which waits for the one before.</summary>
-    public IEnumerable<PlannedRollout> Rollouts(string image, IEnumerable<NodeSpec> nodes, SimDuration from)
+    /// <summary>One rollout per turn, each of which begins once the one before has passed.</summary>
+    public IEnumerable<PlannedRollout> Rollouts(string image, PlanStep step, SimDuration from)
     {
-        foreach ((int turn, NodeSpec[] members) in SplitIntoTurns(nodes).Index())
+        foreach ((int turn, NodeSpec[] members) in SplitIntoTurns(step.Nodes).Index())
         {
             PlannedRollout rollout = new(image, UpgradePlan.SelectorOfNames(members.Select(node => node.Name)),
                 from, SimDuration.Zero)
             {
-                AwaitsPrevious = turn > 0,
+                AwaitsPrevious = turn > 0 || step.AwaitsPrevious,
                 Waves = [new Upgrades.Wave.Rest(SimDuration.Zero)],
                 WaitsForCatchUp = true,
             };
-            yield return SoakPlan is null ? rollout
-                : SoakPlan.ApplyTo(rollout with { From = from + TurnLength.Times(turn), WaveTime = RestartTime });
+            yield return SoakPlan?.ApplyTo(rollout) ?? rollout;
         }
     }
 }

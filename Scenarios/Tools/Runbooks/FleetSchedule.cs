@@ -19,7 +19,7 @@ internal enum StepKind : byte
     Spork,
 }
 
-/// <summary>One step of an upgrade plan: a column of the runbook's table, simulated as rollouts.</summary>
+/// <summary>One step of an upgrade plan: it is simulated as rollouts.</summary>
 /// <param name="Nodes">The nodes; never empty.</param>
 /// <param name="Version">The version that they start.</param>
 /// <param name="From">The window's start, relative to the strategy's reference time.</param>
@@ -43,6 +43,9 @@ internal sealed record PlanStep(
     /// <summary>How execution nodes follow each other; null for other steps.</summary>
     public ExecutionTurns? Turns { get; init; }
 
+    /// <summary>The check after each batch of a rolling upgrade.</summary>
+    public RolloutGate Gate { get; init; } = RolloutGate.Exit;
+
     /// <summary>Whether the step waits until the one before has finished.</summary>
     public bool AwaitsPrevious { get; init; }
 }
@@ -55,11 +58,10 @@ internal sealed record OperatorLimit(IReadOnlyList<NodeSpec> Nodes, int MaxOffli
         medianDowntime.Times(5, 4).Times((Nodes.Count + MaxOffline - 1) / MaxOffline);
 }
 
-/// <summary>Which node starts which version, and when. Both the runbook and the simulated scenario derive from this
-/// schedule.</summary>
+/// <summary>Which node starts which version, and when. The simulated scenario derives from this schedule.</summary>
 /// <param name="Inventory">The nodes with their current versions.</param>
 /// <param name="PreviousVersion">The version to return to if the change is cancelled.</param>
-/// <param name="Steps">The steps, in the order of the table's columns. A node in no step keeps its version.</param>
+/// <param name="Steps">The steps. A node in no step keeps its version.</param>
 internal sealed record FleetSchedule(Inventory Inventory, SemanticVersion PreviousVersion,
     IReadOnlyList<PlanStep> Steps)
 {
@@ -80,13 +82,6 @@ internal sealed record FleetSchedule(Inventory Inventory, SemanticVersion Previo
     public SimDuration TimeAfterWindow => Steps.SelectMany(step => step.OperatorLimits,
             (step, limit) => limit.LengthWith(RestartTimes.DefaultDowntime) - (step.Until - step.From).Times(1, 2))
         .Aggregate(SimDuration.Zero, SimDuration.Max);
-
-    /// <summary>The versions that a downgrade leaves, as in <c>0.45.0 or 0.46.0</c>.</summary>
-    public string AbandonedVersions => string.Join(" or ", Inventory.NewerNodes.Select(entry => entry.Version).Order()
-        .Select(version => version.ToString()).Distinct());
-
-    /// <summary>Whether execution nodes were upgraded before the height, and must revert.</summary>
-    public bool RevertsExecutors => NodesIn(StepKind.Revert).Any(node => node.Role == Role.Execution);
 
     /// <summary>When the last step ends.</summary>
     public SimDuration End => Steps.Select(step => step.Until).Aggregate(SimDuration.Zero, SimDuration.Max);
@@ -151,27 +146,24 @@ internal sealed record FleetSchedule(Inventory Inventory, SemanticVersion Previo
     /// The plan's restart and revert steps as rollouts. The upgrade strategy performs the other steps.
     /// </summary>
     /// <param name="referenceTime">The strategy's reference time in the simulation.</param>
-    /// <param name="absentNodes">Nodes whose operators do nothing.</param>
-    public IReadOnlyList<PlannedRollout> Rollouts(SimDuration referenceTime, params NodeSpec[] absentNodes) =>
+    public IReadOnlyList<PlannedRollout> Rollouts(SimDuration referenceTime) =>
     [
         .. Steps.Where(step => step.Kind is StepKind.Restart or StepKind.Revert)
-            .SelectMany(step => RolloutsOf(step, referenceTime, [.. step.Nodes.Except(absentNodes)])),
+            .SelectMany(step => RolloutsOf(step, referenceTime)),
     ];
 
-    private IEnumerable<PlannedRollout> RolloutsOf(PlanStep step, SimDuration referenceTime, NodeSpec[] nodes)
+    private IEnumerable<PlannedRollout> RolloutsOf(PlanStep step, SimDuration referenceTime)
     {
-        if (step.Turns is { } turns)
-            return turns.Rollouts(RunbookScenario.ImageNameOf(step.Version), nodes, referenceTime + step.From);
+        // The schedule allows for slow restarts, and nobody waits out the difference. Reverts go at their deadlines.
+        SimDuration from = step is { AwaitsPrevious: true, Kind: StepKind.Restart } ? referenceTime
+            : referenceTime + step.From;
+        if (step.Turns is { } turns) return turns.Rollouts(RunbookScenario.ImageNameOf(step.Version), step, from);
 
         // In a rolling upgrade, a failed check stops all roles.
-        RolloutGate? gate = IsDowngrade || Boundary is not null ? null : RolloutGate.Exit;
-        IEnumerable<PlannedRollout> inBatches =
-            from batches in step.Batches
-            let presentBatches = batches with { Nodes = [.. batches.Nodes.Intersect(nodes)] }
-            where presentBatches.BatchCount > 0
-            select presentBatches.ApplyTo(Rollout([.. presentBatches.Nodes], limit: null) with { Gate = gate },
-                Downtime);
-        NodeSpec[] unlimited = [.. nodes.Except(step.OperatorLimits.SelectMany(limit => limit.Nodes))
+        RolloutGate? gate = IsDowngrade || Boundary is not null ? null : step.Gate;
+        IEnumerable<PlannedRollout> inBatches = step.Batches.Select(batches =>
+            batches.ApplyTo(Rollout([.. batches.Nodes], limit: null) with { Gate = gate }, Downtime));
+        NodeSpec[] unlimited = [.. step.Nodes.Except(step.OperatorLimits.SelectMany(limit => limit.Nodes))
             .Except(step.Batches.SelectMany(batches => batches.Nodes))];
         IEnumerable<PlannedRollout> atRandomTimes =
             from role in step.Roles
@@ -179,16 +171,12 @@ internal sealed record FleetSchedule(Inventory Inventory, SemanticVersion Previo
             where ofRole.Length > 0
             select Rollout(ofRole, limit: null);
         IEnumerable<PlannedRollout> limitedByOperator =
-            from limit in step.OperatorLimits
-            let share = OfflineShareOf(limit)
-            let ofOperator = limit.Nodes.Intersect(nodes).ToArray()
-            where ofOperator.Length > 0
-            select Rollout(ofOperator, share);
+            step.OperatorLimits.Select(limit => Rollout([.. limit.Nodes], OfflineShareOf(limit)));
         return inBatches.Concat(atRandomTimes).Concat(limitedByOperator);
 
         PlannedRollout Rollout(NodeSpec[] selectedNodes, long? limit) =>
             new(RunbookScenario.ImageNameOf(step.Version), SelectorOf(selectedNodes),
-                referenceTime + step.From, step.Until - step.From, limit)
+                from, step.Until - step.From, limit)
             { AwaitsPrevious = step.AwaitsPrevious };
     }
 

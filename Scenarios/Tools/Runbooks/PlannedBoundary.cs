@@ -14,12 +14,12 @@ internal sealed class PlannedBoundary
     private const double DriftShare = 0.05, RoundingSeconds = 900;
 
     /// <param name="version">The version that the plan's boundary requires.</param>
-    public PlannedBoundary(RunbookRequest request, SnapshotVersions snapshot, SemanticVersion version,
+    public PlannedBoundary(Occasion occasion, SnapshotVersions snapshot, SemanticVersion version,
         Height snapshotHeight)
     {
-        IsEstimated = request.Height is null;
-        Height = request.Height is { } given ? new Height((ulong)given)
-            : EstimateHeight(request, snapshot, version, snapshotHeight);
+        IsEstimated = occasion.Height is null;
+        Height = occasion.Height is { } given ? new Height((ulong)given)
+            : EstimateHeight(occasion, snapshot, version, snapshotHeight);
         ExistingVersion = snapshot.Boundaries.Where(boundary => boundary.Height == Height)
             .Select(boundary => SemanticVersion.Parse(boundary.Version)).FirstOrDefault();
 
@@ -56,13 +56,13 @@ internal sealed class PlannedBoundary
     /// <summary>Guesses the upgrade height. If the snapshot has a boundary with the plan's version at about the
     /// upgrade's time, that is it. Otherwise it is the height expected at that time or, without a time, the first that
     /// governance can set.</summary>
-    private static Height EstimateHeight(RunbookRequest request, SnapshotVersions snapshot,
+    private static Height EstimateHeight(Occasion occasion, SnapshotVersions snapshot,
         SemanticVersion version, Height snapshotHeight)
     {
-        double? secondsUntilUpgrade = snapshot.SecondsUntil(request.At);
+        double? secondsUntilUpgrade = snapshot.SecondsUntil(occasion.At);
         foreach (VersionBoundary boundary in snapshot.Boundaries.Where(boundary => boundary.Height > snapshotHeight))
         {
-            double seconds = request.ChainLengths.SecondsOf(boundary.Height.Value - snapshotHeight.Value);
+            double seconds = occasion.ChainLengths.SecondsOf(boundary.Height.Value - snapshotHeight.Value);
             bool isOnTime = secondsUntilUpgrade is null
                 || Math.Abs(seconds - secondsUntilUpgrade.Value) <= RoundingSeconds + (DriftShare * seconds);
             if (isOnTime && version.CompareTo(SemanticVersion.Parse(boundary.Version)) == 0) return boundary.Height;
@@ -70,6 +70,6 @@ internal sealed class PlannedBoundary
 
         return new Height(snapshotHeight.Value
             + (secondsUntilUpgrade is null ? ByHeight.MinNoticeBlocks
-                : request.ChainLengths.ViewsIn((long)Math.Max(0, secondsUntilUpgrade.Value))));
+                : occasion.ChainLengths.ViewsIn((long)Math.Max(0, secondsUntilUpgrade.Value))));
     }
 }

@@ -14,23 +14,15 @@ internal sealed record ProcedureRuns(VerifierTiming Timing, StressCondition Stre
     /// halted.</summary>
     public bool HasRiskEstimate => Runs.All(run => run.Risk is RiskBasis.Counted);
 
-    public Frequency HaltRate => Frequency.OfRuns(Runs.Select(RunbookResult.HasHalted));
-
-    public IReadOnlyList<SharedSymptom> Symptoms => Analysis.Comparison.Symptoms.Detect(Runs);
+    public Frequency HaltRate => Frequency.OfRuns(Runs.Select(Harm.Halt.IsIn));
 
     /// <summary>The runs that sealed a block without approvals.</summary>
-    public int RunsWithUnverifiedSeals => Runs.Count(RunbookResult.HasUnverifiedSeal);
+    public int RunsWithUnverifiedSeals => Runs.Count(HasUnverifiedSeal);
 
     /// <summary>The runs that halted, or sealed an unverified or incorrect result.</summary>
     public int FailedRuns =>
-        Runs.Count(run => RunbookResult.HasHalted(run) || RunbookResult.HasUnverifiedSeal(run)
+        Runs.Count(run => Harm.Halt.IsIn(run) || HasUnverifiedSeal(run)
             || Harm.IncorrectSeal.IsIn(run));
-
-    /// <summary>The mean number of critical chunks; null unless <see cref="HasRiskEstimate"/>.</summary>
-    public double? MeanCriticalChunks =>
-        HasRiskEstimate ? Runs.Average(run => ((RiskBasis.Counted)run.Risk!).Critical) : null;
-
-    public bool HasSymptom(SymptomKind kind) => Symptoms.Any(symptom => symptom.Kind == kind);
 
     /// <summary>The probability of a halt, with its confidence interval.</summary>
     public Estimate HaltRiskAt(double changedShare) =>
@@ -49,8 +41,10 @@ internal sealed record ProcedureRuns(VerifierTiming Timing, StressCondition Stre
         }
 
         double Observed(Measurement run) =>
-            RunbookResult.HasHalted(run) ? haltLength.TotalSeconds : run[DivergenceMetrics.SealingDowntime.Name] ?? 0;
+            Harm.Halt.IsIn(run) ? haltLength.TotalSeconds : run[DivergenceMetrics.SealingDowntime.Name] ?? 0;
     }
+
+    private static bool HasUnverifiedSeal(Measurement run) => HealthIndicators.HealthOf(run).UnverifiedSeals > 0;
 
     private SetSample SampleAtShare(double changedShare) =>
         HaltEstimator.AtShare(new SetSample(Timing.Name, Runs), changedShare);

@@ -1,6 +1,6 @@
 using FlowSim.Analysis.Divergence;
 using FlowSim.Analysis.Metrics;
-using FlowSim.Scenarios.Evaluation;
+using FlowSim.Analysis.Measures;
 using FlowSim.Scenarios.Format;
 using FlowSim.Scenarios.Reading;
 using static FlowSim.Scenarios.Reading.Yaml;
@@ -9,27 +9,16 @@ namespace FlowSim.Scenarios.Runbooks;
 
 /// <summary>Builds and simulates the scenarios in which <c>flowsim brief</c> compares HCU procedures, which differ in
 /// when verifiers restart. One study has all procedures on a healthy network, and each has a scenario per adverse
-/// condition. The best one then gets a stress test.</summary>
+/// condition.</summary>
 /// <remarks>The scenarios keep the user's execution nodes, verification nodes and chunk rate. The other roles hardly
 /// affect the results and are reduced.</remarks>
 internal sealed class ProcedureStudy(RunbookRequest request)
 {
-    /// <summary>The names of the parameter sets in <see cref="BuildPrecautionsStudy"/>.</summary>
-    public const string CarefulSet = "careful", StagedSet = "staged", RestoringSet = "restores-and-joins";
-
     /// <summary>How long a halt lasts. ASSUMPTION: the recovery runbook's default alert and mean diagnosis.</summary>
     public static readonly SimDuration AssumedHaltLength = SimDuration.FromSeconds(45 * 60);
 
     /// <summary>How long mainnet's one outage in an HCU lasted.</summary>
     public static readonly SimDuration MainnetHaltLength = SimDuration.FromSeconds(4 * 3_600);
-
-    /// <summary>The mean time between restarts, and between restores, of one node in
-    /// <see cref="BuildPrecautionsStudy"/>. It is far shorter than on a real network, so that a run of minutes has
-    /// some.</summary>
-    public static readonly SimDuration StressInterval = SimDuration.FromSeconds(20 * 60);
-
-    /// <summary>How long before the height the stress test stages the release.</summary>
-    public static readonly SimDuration StagedFor = SimDuration.FromSeconds(5 * 60);
 
     private const int MinSeeds = 4;
 
@@ -53,23 +42,20 @@ internal sealed class ProcedureStudy(RunbookRequest request)
     private int EarlyVerifiers => CountStaked(Role.Verification) - restartingVerifiers.Length;
 
     /// <summary>The share of changed chunks, in millionths. Emergency sealing needs direct runs, which cover only one
-    /// share, so an unknown release then changes every chunk. Without approvals any release does: no halt is expected,
-    /// and that is the hardest test.</summary>
+    /// share, so an unknown release then changes every chunk.</summary>
     private long AffectedMillionths =>
-        !request.RequiresApprovals || (request.EmergencySealing is true && ChoosesForAnyShare)
-            ? StudyFormat.OneInMillionths : request.ChunksAffected;
+        request.EmergencySealing is true && ChoosesForAnyShare ? StudyFormat.OneInMillionths : request.ChunksAffected;
 
     /// <summary>The value of <c>halt-risk</c>; null where critical chunks give no estimate.</summary>
-    private string? RiskMethod =>
-        request is { ChangesSystemChunk: false, RequiresApprovals: true } ? HaltRiskFormat.ByCriticalChunks : null;
+    private string? RiskMethod => request.ChangesSystemChunk ? null : HaltRiskFormat.ByCriticalChunks;
 
     private bool ChoosesForAnyShare => request is { IsShareKnown: false, FixedTiming: null };
 
     private double Share => (double)AffectedMillionths / StudyFormat.OneInMillionths;
 
     /// <summary>Compares the procedures, or tries only the chosen one; null if a simulation failed.</summary>
-    /// <param name="simulate">Simulates scenarios and returns their outcomes in order; null on failure.</param>
-    public ProcedureComparison? Run(Func<IReadOnlyList<YamlMapping>, IReadOnlyList<ScenarioOutcome>?> simulate)
+    /// <param name="simulate">Simulates scenarios and returns the runs of each; null on failure.</param>
+    public ProcedureComparison? Run(Func<IReadOnlyList<YamlMapping>, IReadOnlyList<Measurement[]>?> simulate)
     {
         IReadOnlyList<VerifierTiming> timings = request.FixedTiming is { } verifierTiming
             ? [verifierTiming] : VerifierTiming.Candidates(request);
@@ -86,18 +72,15 @@ internal sealed class ProcedureStudy(RunbookRequest request)
         ProcedureComparison comparison = new(Share,
         [
             .. timings.Select(timing => new ProcedureRuns(timing, StressCondition.Healthy,
-                [.. outcomes[0].Runs.Where(run => run.Key.Set == timing.Name)])),
-            .. cells
-                .Zip(outcomes.Skip(1), (cell, outcome) => new ProcedureRuns(cell.Timing, cell.Stress, outcome.Runs)),
+                [.. outcomes[0].Where(run => run.Key.Set == timing.Name)])),
+            .. cells.Zip(outcomes.Skip(1), (cell, runs) => new ProcedureRuns(cell.Timing, cell.Stress, runs)),
         ], request.IsShareKnown)
         { MaxShare = (double)request.MaxChunksAffected / StudyFormat.OneInMillionths };
         if (request.FixedTiming is not null) return comparison;
         // Without estimates for other shares, compare again in the worst case, where every chunk changes.
         if (ChoosesForAnyShare && Share < 1 && !comparison.Cells.All(cell => cell.HasRiskEstimate))
             return new ProcedureStudy(request with { ChunksAffected = StudyFormat.OneInMillionths }).Run(simulate);
-        return simulate([.. scenarios, BuildPrecautionsStudy(comparison.Best)]) is [.., var stressTest]
-            ? comparison with { Precautions = stressTest.Result }
-            : null;
+        return comparison;
     }
 
     /// <summary>One procedure under an adverse condition. Each is a scenario of its own, as most need a third of the
@@ -153,30 +136,18 @@ internal sealed class ProcedureStudy(RunbookRequest request)
     private YamlMapping BuildHealthyStudy(IEnumerable<VerifierTiming> timings) => BaseScenario("procedures",
         "Which procedure loses the least time on a healthy network?", Math.Max(MinSeeds, request.Seeds)).With(Mapping(
             ("decides", List(DivergenceMetrics.SealingDowntime.Name)),
-            (StudyFormat.Key.Key, StudySection(AffectedMillionths, DiagnosisTime).With(Mapping(
+            (StudyFormat.Key.Key, StudySection.With(Mapping(
                 ("rollout", Mapping(("roles", "execution-and-verification"), ("waves", 1), ("over", "1m"))),
                 (HaltRiskFormat.Key.Key, RiskMethod)))),
             ("sets", timings.Select(timing => Set(timing.Name, timing.StudySettings.With("early",
                 EarlyVerifiers > 0 ? Mapping(("before", timing.Before + EarlyBy)) : null))))));
 
-    private YamlMapping StudySection(long affected, SimDuration diagnosis) => Mapping(
+    private YamlMapping StudySection => Mapping(
         ("strategies", List(request.Strategy.Name)),
-        ("change", Mapping(("chunks-affected", Scalars.Percent.TextOf(affected)),
+        ("change", Mapping(("chunks-affected", Scalars.Percent.TextOf(AffectedMillionths)),
             (ImageFormat.SystemChunk.Key, request.ChangesSystemChunk))),
         ("verifiers", "by-operator"), ("early", EarlyVerifiers > 0 ? Mapping(("verification", EarlyVerifiers)) : null),
-        ("operators", ByHeight.ScriptedOperators), (RunbookFormat.Key, Mapping(("diagnosis", diagnosis))));
-
-    /// <summary>The study that stress-tests a procedure with staged releases, restores and joining nodes.</summary>
-    private YamlMapping BuildPrecautionsStudy(VerifierTiming best) => BaseScenario("precautions",
-        "Do staging, restores and joins make execution nodes diverge?",
-        Math.Clamp(MinSeeds, request.SeedsPerVariant, request.Seeds)).With(Mapping(
-            // Restores this frequent would leave no node to seal if each loaded its state for minutes.
-            ("processing", Mapping(("load-state", "8s"))), ("decides", List(WindowMetrics.DivergedExecutionShare.Name)),
-            (StudyFormat.Key.Key, StudySection(Math.Max(request.ChunksAffected, 10_000), FailureCause.DiagnosisTime)
-                .With("restarts", Mapping(("every", StressInterval))).With(best.StudySettings)),
-            ("sets", List(Set(CarefulSet, null), Set(StagedSet, Mapping(("rollout", Mapping(("staged", StagedFor))))),
-                Set(RestoringSet, Mapping(("restores", Mapping(("every", StressInterval))),
-                    ("joiners", Mapping(("on-old-image", "0%")))))))));
+        ("operators", ByHeight.ScriptedOperators), (RunbookFormat.Key, Mapping(("diagnosis", DiagnosisTime))));
 
     private PlannedRollout[] VerifierRollout(int skipped, int count, SimDuration from, SimDuration window) => count == 0
         ? [] :
@@ -196,7 +167,6 @@ internal sealed class ProcedureStudy(RunbookRequest request)
             ("execution", CountStaked(Role.Execution)), ("verification", CountStaked(Role.Verification)),
             ("access", 1))),
         ("pipeline", Mapping(("clusters", request.Clusters), ("workload", Mapping(("rate", request.TransactionRate))),
-            ("switches", Mapping(("ledger", "service"),
-                ("emergency-sealing", request.EmergencySealing is true ? EmergencyCases.OneConsensusNode : null))))),
+            ("switches", request.Switches.With("ledger", "service")))),
         ("seeds", FormattableString.Invariant($"1..{seeds}")));
 }

@@ -15,20 +15,14 @@ internal sealed class RestartRule(Inventory inventory, int clusters)
     /// <summary>The number of execution receipts that a seal needs.</summary>
     public const int ReceiptsPerSeal = 2;
 
+    /// <summary>The number of verification nodes assigned to each chunk (flow-go, model/flow/constants.go).</summary>
+    public const int VerifiersPerChunk = 3;
+
     /// <summary>The fewest nodes of equal weight of which one may be offline.</summary>
-    private const int SmallestCommittee = (100 + MaxOfflinePercent - 1) / MaxOfflinePercent;
+    public const int SmallestCommittee = (100 + MaxOfflinePercent - 1) / MaxOfflinePercent;
 
     /// <summary>The rule covers only nodes with weight, as the network does not rely on the others.</summary>
     public static bool HasWeight(NodeSpec node) => node.Weight > 0;
-
-    /// <summary>The fewest nodes with which a role can spare one; for collection nodes, per cluster.</summary>
-    public static int MinNodesToSpareOne(Role role) => role switch
-    {
-        Role.Consensus or Role.Collection => SmallestCommittee,
-        Role.Execution => ReceiptsPerSeal + 1,
-        Role.Verification => Preparations.VerifiersPerChunk,
-        _ => 2,
-    };
 
     public static ulong WeightOf(IEnumerable<NodeSpec> nodes) =>
         nodes.Aggregate(0UL, (sum, node) => sum + (ulong)node.Weight);
@@ -39,21 +33,10 @@ internal sealed class RestartRule(Inventory inventory, int clusters)
         Role.Consensus => MaxOfflineNodes(role),
         // Every chunk keeps a verifier.
         Role.Verification =>
-            Math.Min(CommitteeSize(role) / Preparations.VerifiersPerChunk, Preparations.VerifiersPerChunk - 1),
+            Math.Min(CommitteeSize(role) / VerifiersPerChunk, VerifiersPerChunk - 1),
         Role.Access => CommitteeSize(role) / 2,
         _ => 1,
     });
-
-    /// <summary>Whether the role keeps working while this node alone is offline.</summary>
-    public bool CanSpare(NodeSpec node)
-    {
-        if (!HasWeight(node)) return true;
-        return node.Role is Role.Consensus or Role.Collection ? MayBeOffline([node])
-            : CommitteeSize(node.Role) >= MinNodesToSpareOne(node.Role);
-    }
-
-    /// <summary>Whether the role keeps working while any one of its nodes is offline.</summary>
-    public bool CanSpareAny(Role role) => inventory.NodesOf(role).All(CanSpare);
 
     /// <summary>The number of a role's nodes with weight; for collection nodes, in the smallest cluster.</summary>
     public int CommitteeSize(Role role) =>
@@ -69,17 +52,6 @@ internal sealed class RestartRule(Inventory inventory, int clusters)
     /// <summary>The weight that may stay offline, if the whole role is one committee.</summary>
     public ulong MaxOfflineWeight(Role role) =>
         (ulong)((UInt128)WeightOf(inventory.NodesOf(role)) * MaxOfflinePercent / 100);
-
-    /// <summary>The consensus weight that may be offline without losing the quorum.</summary>
-    public ulong WeightAboveQuorum()
-    {
-        ulong total = WeightOf(inventory.NodesOf(Role.Consensus));
-        return total - Quorum.ToCertify(total);
-    }
-
-    /// <summary>How many consensus nodes with a random beacon key must run. A QC needs the beacon signatures of about
-    /// half the nodes (flow-go, module/signature/threshold.go).</summary>
-    public int MinKeyHolders => (CommitteeSize(Role.Consensus) / 2) + 1;
 
     /// <summary>Whether a role's nodes have unequal weights.</summary>
     public bool HasUnequalWeights(Role role) =>

@@ -13,26 +13,17 @@ internal sealed class RestartTimes
     /// <summary>The median downtime of a restart, which is the default of a scripted upgrade.</summary>
     public static readonly SimDuration DefaultDowntime = StudyClock.Median(new OperatorSpec().Downtime);
 
-    private readonly SimDuration stateTimeAtStart, stateTimeAfterRollback, executionTimePerView, viewTime;
+    private readonly SimDuration stateTimeAtStart, executionTimePerView, viewTime;
 
-    /// <param name="extraBlockTime">How much longer than in the profile a block takes to execute.</param>
-    public RestartTimes(RunbookRequest request, SimDuration extraBlockTime = default)
+    public RestartTimes(RunbookRequest request)
     {
         ProcessingSpec processing = request.Processing;
-        // A node either loads its state at each start, or only connects to a ledger service that keeps it. That service
-        // must load the state after a rollback. The profile's times are taken at their 99th percentile.
+        // A node either loads its state at each start, or only connects to a ledger service that keeps it.
+        // The profile's times are taken at their 99th percentile.
         stateTimeAtStart = request.StateLoadTime ?? StudyNetwork.Percentile99(processing.ReachLedger);
-        stateTimeAfterRollback =
-            request.StateLoadTime is null ? StudyNetwork.Percentile99(processing.LoadState) : SimDuration.Zero;
         viewTime = request.ProfileLengths.ViewTime;
-        executionTimePerView =
-            StudyNetwork.ExecutionTime(request.PipelineSpec.Workload, processing, viewTime) + extraBlockTime;
+        executionTimePerView = StudyNetwork.ExecutionTime(request.PipelineSpec.Workload, processing, viewTime);
     }
-
-    /// <summary>What a rollback adds to a restart: a ledger service loads the state, and the node executes the blocks
-    /// that it missed meanwhile.</summary>
-    public SimDuration ExtraTimeAfterRollback =>
-        stateTimeAfterRollback + RoleWaves.ReplayTime(stateTimeAfterRollback, executionTimePerView, viewTime);
 
     /// <summary>The log-normal distribution of downtimes with a given median, as YAML for <c>operators</c>.</summary>
     public static YamlMapping Distribution(SimDuration median) =>

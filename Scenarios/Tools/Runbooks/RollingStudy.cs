@@ -22,14 +22,12 @@ internal static class RollingStudy
         YamlMapping nodes = Mapping(("consensus", 4), ("collection", request.Clusters),
             ("execution", CountStaked(Role.Execution)), ("verification", CountStaked(Role.Verification)),
             ("access", 1));
-        YamlMapping switches = Mapping(("ledger", request.StateLoadTime is null ? "service" : "in-process"),
-            ("emergency-sealing", request.EmergencySealing is true ? EmergencyCases.OneConsensusNode : null));
         YamlMapping pipeline = Mapping(("clusters", request.Clusters),
-            ("workload", Mapping(("rate", request.TransactionRate))), ("switches", switches));
+            ("workload", Mapping(("rate", request.TransactionRate))), ("switches", request.Switches));
         YamlMapping scenario = Mapping(("name", "one-by-one"),
             ("question", Quoted("Does the plan stop a bug that changes only events?")), ("profile", request.Profile),
             ("nodes", nodes), ("pipeline", pipeline),
-            ("processing", request.StateLoadTime is { } loadTime ? Mapping(("load-state", loadTime)) : null),
+            ("processing", request.LoadingKeys),
             ("seeds", FormattableString.Invariant($"1..{request.Seeds}")), ("decides", List("halt-or-incorrect-seal")),
             (StudyFormat.Key.Key, study));
         return BlockText.FormatGeneratedFile(command, RunbookScenario.HeaderAdvice, [scenario], StudyFormat.Key.Key);

@@ -2,8 +2,8 @@ using FlowSim.Scenarios.Planning;
 
 namespace FlowSim.Scenarios.Runbooks;
 
-/// <summary>Fits a rolling upgrade into its window. Execution nodes go first, in turns: each restarts and then runs for
-/// a while (the soak) to reveal a bug. The verification nodes follow.</summary>
+/// <summary>Fits a rolling upgrade into its window. Execution nodes go in turns: each restarts and then runs for
+/// a while (the soak) to reveal a bug. The verification nodes go before or after them.</summary>
 /// <remarks>A longer soak finds rarer bugs. It is as long as the user's <see cref="RunbookRequest.BugShare"/> needs, or
 /// else as long as the window allows. It is never shorter than that of <see cref="RollingPlan.Tested"/>, so the
 /// schedule can exceed a short window.</remarks>

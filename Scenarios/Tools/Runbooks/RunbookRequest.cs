@@ -6,37 +6,22 @@ using FlowSim.Specs;
 
 namespace FlowSim.Scenarios.Runbooks;
 
-/// <summary>The inputs of <c>flowsim brief</c>: the upgrade to plan and simulate. The command's options come first,
+/// <summary>The options from which <c>flowsim brief</c> plans an upgrade. They come first,
 /// then what follows from them (the schedule and versions), the methods that set options, and the values of the network
 /// profile.</summary>
 /// <param name="Inventory">The nodes and their target version.</param>
 /// <param name="Strategy">The upgrade strategy.</param>
 /// <param name="Window">The time that operators have to restart their nodes.</param>
-/// <param name="At">The upgrade's time, UTC; null if not given.</param>
-/// <param name="Epoch">The upgrade's epoch; null if not given.</param>
 /// <param name="Profile">The name of the network profile.</param>
 /// <param name="Seeds">The number of seeds for the planned upgrade.</param>
 internal sealed record RunbookRequest(
-    Inventory Inventory, StrategyRunbook Strategy, SimDuration Window, DateTime? At, EpochAhead? Epoch, string Profile,
-    int Seeds)
+    Inventory Inventory, StrategyRunbook Strategy, SimDuration Window, string Profile, int Seeds)
 {
+    /// <summary>What the user says of the real upgrade.</summary>
+    public Occasion Occasion { get => field ?? new(ProfileLengths); init; }
+
     /// <summary>The user's overrides for the profile's <c>network</c> section; null if there are none.</summary>
     internal YamlMapping? OwnNetwork { get; init; }
-
-    /// <summary>The upgrade height on the real chain; null if it is not known yet.</summary>
-    public long? Height { get; init; }
-
-    /// <summary>The protocol version that governance activates on the real chain; null if not given.</summary>
-    internal long? ProtocolVersion { get; init; }
-
-    /// <summary>What the real chain requires of the software; null without a snapshot.</summary>
-    internal SnapshotVersions? SnapshotVersions { get; init; }
-
-    /// <summary>Where the upgrade is announced; null if not given.</summary>
-    public string? Announced { get; init; }
-
-    /// <summary>The operators' emergency contact; null if not given.</summary>
-    public string? Contact { get; init; }
 
     /// <summary>The share of chunks whose result the release changes, in millionths.</summary>
     internal long ChunksAffected { get; init; } =
@@ -47,15 +32,6 @@ internal sealed record RunbookRequest(
 
     /// <summary>Whether every system chunk changes; <see cref="ChunksAffected"/> is then of the others.</summary>
     internal bool ChangesSystemChunk { get; init; }
-
-    /// <summary>The fraction of all chunks that change, if a block has one user chunk per cluster.</summary>
-    internal double ShareOfAllChunks =>
-        ChangesSystemChunk ? (1 + (Clusters * ChunkShare)) / (1 + Clusters) : ChunkShare;
-
-    /// <summary>What the release changes, such as <c>1 % of chunks</c>.</summary>
-    internal string ChangeText => ChangesSystemChunk
-        ? $"every system chunk and {ProcedureComparison.FormatMillionths(ChunksAffected)} of the others"
-        : $"{ProcedureComparison.FormatMillionths(ChunksAffected)} of chunks";
 
     /// <summary>Whether the user gave or measured the share.</summary>
     internal bool IsShareKnown { get => field || ReplaySummary is not null; private init; }
@@ -72,6 +48,14 @@ internal sealed record RunbookRequest(
     /// <summary>How long an execution node loads its state at each start; null if a ledger service keeps it.</summary>
     internal SimDuration? StateLoadTime { get; init; }
 
+    /// <summary>The <c>switches</c> of the scenarios. One node with emergency sealing is enough, as the others accept
+    /// its seals.</summary>
+    internal YamlMapping Switches => Yaml.Mapping(("ledger", StateLoadTime is null ? "service" : "in-process"),
+        ("emergency-sealing", EmergencySealing is true ? Yaml.Mapping(("role", "consensus"), ("count", 1)) : null));
+
+    /// <summary>Their <c>processing</c> section; null for the profile's.</summary>
+    internal YamlMapping? LoadingKeys => StateLoadTime is { } time ? Yaml.Mapping(("load-state", time)) : null;
+
     /// <summary>The share of chunks in which a rolling upgrade should find a bug, in millionths; null for the smallest
     /// that the window allows.</summary>
     internal long? BugShare { get; init; }
@@ -79,11 +63,6 @@ internal sealed record RunbookRequest(
     /// <summary>The runs of the HCU procedures, or of the chosen one; null until then, and under other strategies.
     /// </summary>
     internal ProcedureComparison? Comparison { get; init; }
-
-    /// <summary>
-    /// Whether HCU procedures are still being compared, so the runbook must not yet say when verifiers restart.
-    /// </summary>
-    internal bool IsTimingUndecided { get; init; }
 
     /// <summary>The HCU procedure that the user chose, so that none are compared; otherwise null.</summary>
     internal VerifierTiming? ChosenTiming { get; init; }
@@ -99,34 +78,10 @@ internal sealed record RunbookRequest(
         init;
     }
 
-    /// <summary>Whether the plan is an HCU in which execution nodes wait at the height while the verifiers
-    /// upgrade.</summary>
-    internal bool Drains => Strategy is ByHeight && Timing.Drains;
-
-    /// <summary>Whether an HCU's runbook has a drain, as its plan or as the remedy for a backlog.</summary>
-    internal bool MayDrain => RequiresApprovals || Drains;
-
-    /// <summary>Whether the runbook has the steps that prepare, restart and repair nodes; a spork's has not.</summary>
-    internal bool HasNodeSteps => Strategy is not BySpork;
-
     /// <summary>Whether nodes leave a version one by one, which is then taken to be faulty.</summary>
     internal bool IsRollingDowngrade => Strategy is NodeByNode and not ByProtocolVersion && Inventory.IsDowngrade;
 
     internal RestartRule RestartRule => new(Inventory, Clusters);
-
-    /// <summary>The version that is blamed if results differ, and the one to return to.</summary>
-    internal (string Faulty, SemanticVersion Trusted) Suspicion =>
-        IsRollingDowngrade ? (Plan.AbandonedVersions, Inventory.Target)
-            : (Inventory.Target.ToString(), Plan.PreviousVersion);
-
-    /// <summary>The version that a repaired node starts, as a phrase.</summary>
-    internal string VersionAfterRepair => Strategy is ByProtocolVersion
-        ? $"{ReplacedVersionText} (once the view is set, {Inventory.Target} or its fix)"
-        : Suspicion.Trusted.ToString();
-
-    /// <summary>The version before an upgrade, which a list without outdated nodes no longer names.</summary>
-    internal string ReplacedVersionText =>
-        Plan.Steps.Count == 0 ? "the previous version" : Plan.PreviousVersion.ToString();
 
     /// <summary>Which node starts which version, and when.</summary>
     internal FleetSchedule Plan => Strategy.PlanFor(this);
@@ -179,14 +134,8 @@ internal sealed record RunbookRequest(
         ReplaySummary = log.Describe(name),
     };
 
-    /// <summary>The number of seeds for each variant of the planned upgrade.</summary>
-    public int SeedsPerVariant => (Seeds + 1) / 2;
-
     /// <summary>The profile's epoch lengths.</summary>
     public EpochLengths ProfileLengths => EpochLengths.Of(NamedProfile)!;
-
-    /// <summary>The real chain's epoch lengths: the snapshot's, or else the profile's.</summary>
-    internal EpochLengths ChainLengths => Epoch?.Lengths ?? ProfileLengths;
 
     /// <summary>
     /// The number of collection clusters. Fewer than 12 collection nodes form a single cluster, since smaller clusters
@@ -220,70 +169,17 @@ internal sealed record RunbookRequest(
     /// The scenario's <c>state</c> section, which places a run in the real epoch. Null if the DKG is not simulated, or
     /// where <c>EpochAhead.FirstState</c> gives null.
     /// </summary>
-    internal YamlMapping? FirstState(SimDuration length) => At is { } at && Epoch is { } epoch && HasProfileDkgLength
+    internal YamlMapping? FirstState(SimDuration length) =>
+        Occasion is { At: { } at, Epoch: { } epoch } && HasProfileDkgLength
         ? epoch.FirstState(at.AddSeconds(-Strategy.MomentIn(this).TotalSeconds), length, ProfileLengths)
         : null;
 
     /// <summary>
     /// Whether the real DKG lasts as long as the profile's, within 5%. If not, the DKG is not simulated.
     /// </summary>
-    public bool HasProfileDkgLength => Epoch is not { IsFallback: false } epoch || Math.Abs(
+    private bool HasProfileDkgLength => Occasion.Epoch is not { IsFallback: false } epoch || Math.Abs(
         (epoch.DkgEnd - epoch.DkgStart).TotalSeconds / ProfileLengths.SecondsOf(ProfileLengths.DkgViews) - 1) < 0.05;
-
-    /// <summary>These inputs as they are simulated. The built-in strategies compress their own schedule. Any other
-    /// cannot, so it gets a window of 30 min instead of one over 4 h.</summary>
-    public RunbookRequest AsSimulated =>
-        HasShortWindow || Strategy.ClockFor(this) is not null ? this
-            : this with { Window = SimDuration.FromSeconds(1800) };
-
-    /// <summary>Real seconds of the schedule per simulated second.</summary>
-    internal int CompressionFactor =>
-        Strategy.ClockFor(this)?.Factor ?? (int)(Window.Nanoseconds / AsSimulated.Window.Nanoseconds);
 
     /// <summary>Whether the restart window is at most 4 h, and so is never compressed.</summary>
     public bool HasShortWindow => Window <= BriefClock.LongestUncompressed;
-
-    /// <summary>Formats the runbook's times.</summary>
-    public Clock Clock => new(Strategy.ReferenceTimeName, At);
-}
-
-/// <summary>Formats times for operators: as clock times if the date is known, otherwise relative to a reference time.
-/// </summary>
-/// <param name="Moment">The name of the reference time, such as <c>the height</c>.</param>
-/// <param name="At">The expected reference time, UTC; null if not given.</param>
-internal sealed record Clock(string Moment, DateTime? At)
-{
-    /// <summary>Parses a UTC time such as <c>2027-01-13 14:00</c>.</summary>
-    /// <exception cref="ScenarioException">The text has another format.</exception>
-    public static DateTime? Read(string option, string? text)
-    {
-        if (text is null) return null;
-        if (DateTime.TryParseExact(
-            text, "yyyy-MM-dd HH:mm", CultureInfo.InvariantCulture, DateTimeStyles.None, out DateTime at)) return at;
-        throw new ScenarioException($"{option}: '{text}' is not a UTC date and time such as \"2027-01-13 14:00\"");
-    }
-
-    /// <summary>Formats a time as a phrase: <c>at 14:00</c>, or <c>5 min after the height</c>.</summary>
-    public string Phrase(SimDuration offset) =>
-        At is null && offset != SimDuration.Zero ? FormatTime(offset, Moment) : $"at {FormatTime(offset, Moment)}";
-
-    /// <summary>Formats a time without a preposition: <c>13:45</c>, or <c>15 min before the height</c>.</summary>
-    public string Time(SimDuration offset) => FormatTime(offset, Moment);
-
-    /// <summary>Formats a period: <c>from 13:55 to 14:05</c>, or <c>from the height to 5 min after it</c>.</summary>
-    public string Phrase(SimDuration from, SimDuration until) =>
-        $"from {FormatTime(from, Moment)} to {FormatTime(until, "it")}";
-
-    private string FormatTime(SimDuration offset, string moment)
-    {
-        if (At is { } at)
-        {
-            DateTime time = at + TimeSpan.FromSeconds(offset.TotalSeconds);
-            return time.ToString(time.Date == at.Date ? "HH:mm" : "yyyy-MM-dd HH:mm", CultureInfo.InvariantCulture);
-        }
-
-        if (offset == SimDuration.Zero) return moment;
-        return offset < SimDuration.Zero ? $"{Words.Time(SimDuration.Zero - offset)} before {moment}"
-            : $"{RollingText.FormatDuration(offset)} after {moment}";
-    }
 }

@@ -8,7 +8,7 @@ namespace FlowSim.Scenarios.Runbooks;
 
 /// <summary>A scenario that simulates the upgrade, either as planned or in a variant.</summary>
 /// <param name="Name">The scenario's name.</param>
-/// <param name="Condition">The variant as a condition: <c>If a block takes 0.5 s to execute</c>. Empty for the plan
+/// <param name="Condition">The variant as a condition: <c>If a restart takes 10 min</c>. Empty for the plan
 /// itself.
 /// </param>
 internal sealed record RunbookScenario(string Name, string Condition)
@@ -16,55 +16,16 @@ internal sealed record RunbookScenario(string Name, string Condition)
     /// <summary>The advice in the header of the scenario file that <c>flowsim brief</c> writes.</summary>
     internal const string HeaderAdvice = "To change a scenario, copy the file and use 'flowsim run'.";
 
-    /// <summary>
-    /// The operators' choice that this scenario represents, such as "If a script restarts the execution nodes". The
-    /// runbook's summary quotes it. Empty if there is no such choice.
-    /// </summary>
-    public string OperatorChoice { get; init; } = "";
-
-    /// <summary>Whether a rolling plan meets a bug in this scenario. The runbook's summary gives the outcome.</summary>
-    internal bool RehearsesBug { get; init; }
-
     internal UpgradePlan Upgrade { get; init; } = new("");
-
-    /// <summary>The <c>processing</c> section; null for the profile's.</summary>
-    internal YamlNode? Processing { get; init; }
-
-    /// <summary>The <c>faults</c>; null for none.</summary>
-    internal YamlNode? Faults { get; init; }
-
-    /// <summary>The nodes whose operators do nothing.</summary>
-    internal IReadOnlyList<NodeSpec> AbsentNodes { get; init; } = [];
-
-    /// <summary>Whether one consensus node has emergency sealing, even if the user did not say so.</summary>
-    internal bool HasEmergencySealing { get; init; }
-
-    /// <summary>Whether execution nodes keep their state in a ledger service. If not, each start loads it.</summary>
-    internal bool HasLedgerService { get; init; } = true;
 
     /// <summary>How its times are compressed; null if they are real.</summary>
     internal TimeCompression? Compression { get; init; }
 
-    /// <summary>The only seed to run; null to run the requested number of seeds.</summary>
-    public ulong? Seed { get; init; }
-
+    /// <summary>The estimated length of a run.</summary>
     public required SimDuration Length { get; init; }
-
-    /// <summary>If set, a run ends when its outcome is known, and <see cref="Length"/> is an estimate.</summary>
-    internal SimDuration? EarliestEnd { get; init; }
 
     internal static RunbookScenario AsPlanned(UpgradePlan upgrade, SimDuration length) =>
         new("as-planned", "") { Upgrade = upgrade, Length = length };
-
-    /// <summary>A copy with another upgrade plan and, optionally, a longer run.</summary>
-    internal RunbookScenario Variant(string name, string condition, UpgradePlan upgrade,
-        SimDuration extraTime = default) =>
-        this with
-        { Name = name, Condition = condition, Upgrade = upgrade, Length = Length + extraTime, RehearsesBug = false };
-
-    /// <summary>A variant of a rolling plan whose upgrade has a bug.</summary>
-    internal RunbookScenario BugVariant(string name, string condition, UpgradePlan upgrade,
-        SimDuration extraTime = default) => Variant(name, condition, upgrade, extraTime) with { RehearsesBug = true };
 
     /// <summary>An image's name in scenarios.</summary>
     public static string ImageNameOf(SemanticVersion version) =>
@@ -86,29 +47,23 @@ internal sealed record RunbookScenario(string Name, string Condition)
         bool isPlanItself = Condition.Length == 0;
         string question = $"What is the impact of the change to {request.Inventory.Target}?";
         if (!isPlanItself) question += $" {Condition}.";
-        bool hasEmergencySealing = request.EmergencySealing ?? HasEmergencySealing;
-        YamlMapping switches = Mapping(
-            ("ledger", HasLedgerService && request.StateLoadTime is null ? "service" : "in-process"),
-            ("emergency-sealing", hasEmergencySealing ? EmergencyCases.OneConsensusNode : null));
-        YamlNode? processing = Processing;
-        if (request.StateLoadTime is { } time)
-            processing = (Processing as YamlMapping ?? Mapping()).With("load-state", time);
+        YamlMapping? state = Compression is null ? request.FirstState(Length) : null;
+
+        // A run ends when its outcome is known, unless the epoch has an event for which it would not wait.
+        SimDuration earliest = state is null ? SimDuration.FromSeconds(60) : Length;
         YamlScalar stakingViews = Word($"{request.ProfileLengths.StakingViews}") with
         {
             Comment = "                # the DKG starts after these views",
         };
-        int seedCount = isPlanItself ? request.Seeds : request.SeedsPerVariant;
         return Mapping(("name", Name), ("question", Yaml.Quoted(question)), ("profile", request.Profile),
             ("nodes", Yaml.Quoted(nodeListPath)), ("network", request.OwnNetwork),
-            ("pipeline", Mapping(("clusters", request.Clusters == 1 ? 1 : null), ("switches", switches))),
-            ("processing", processing), ("faults", Faults),
-            ("state", Compression is null ? request.FirstState(Length) : null),
+            ("pipeline", Mapping(("clusters", request.Clusters == 1 ? 1 : null), ("switches", request.Switches))),
+            ("processing", request.LoadingKeys), ("state", state),
             (CompressionFormat.Key.Key, Compression is null ? null : CompressionFormat.ToYaml(Compression)),
             ("protocol", Mapping(("staking-views", stakingViews), ("governance", Upgrade.Governance))),
             ("upgrade", UpgradeSection(request.Plan, request.IsRollingDowngrade)),
-            ("seeds", Seed is { } seed ? List(seed) : FormattableString.Invariant($"1..{seedCount}")),
-            ("duration", Mapping(("time", FormatSeconds(Length)),
-                ("earliest", EarliestEnd is { } earliest ? FormatSeconds(earliest) : null))),
+            ("seeds", FormattableString.Invariant($"1..{(isPlanItself ? request.Seeds : 1)}")),
+            ("duration", Mapping(("time", FormatSeconds(Length)), ("earliest", FormatSeconds(earliest)))),
             ("sets", List(Mapping(("name", "base")))), ("may-halt", true));
     }
 
@@ -144,7 +99,7 @@ internal sealed record RunbookScenario(string Name, string Condition)
 
         // A simulated drain ignores nodes whose version is below the first image's. The runbook includes them, so they
         // start on that image.
-        SemanticVersion InitialVersion(NodeSpec node) => Upgrade.Drain is not null && !AbsentNodes.Contains(node)
+        SemanticVersion InitialVersion(NodeSpec node) => Upgrade.Drain is not null
             && node.Role is Role.Execution or Role.Verification
             && inventory.CurrentVersionOf(node).CompareTo(plan.PreviousVersion) < 0
             ? plan.PreviousVersion

@@ -2,7 +2,7 @@ namespace FlowSim.Scenarios.Runbooks;
 
 /// <summary>A condition under which HCU procedures are compared. Its times are assumptions.</summary>
 /// <param name="Name">Its name in scenarios.</param>
-/// <param name="Heading">Its column in the runbook.</param>
+/// <param name="Heading">The condition in words.</param>
 internal sealed record StressCondition(string Name, string Heading)
 {
     public static readonly StressCondition Healthy = new("healthy", "Healthy");

@@ -12,7 +12,7 @@ namespace FlowSim.Scenarios.Runbooks;
 internal sealed record VerifierTiming(string Name, SimDuration Before, SimDuration After)
 {
     /// <summary>The default waits of a drain, as for the scenario key <c>drain</c>.</summary>
-    public static readonly Upgrades.Drain DrainTimes = DrainFormat.Key.Read(Yaml.Mapping())!.Spec;
+    private static readonly Upgrades.Drain DrainTimes = DrainFormat.Key.Read(Yaml.Mapping())!.Spec;
 
     /// <summary>The drain: execution nodes wait at the height, and verifiers restart once the last old block is
     /// sealed.</summary>

@@ -1,0 +1,70 @@
+using FlowSim.Analysis.Measures;
+using FlowSim.Scenarios.Planning;
+
+namespace FlowSim.Scenarios.Runbooks;
+
+/// <summary>The runs of one size of a mishap.</summary>
+/// <param name="Runs">Each run with the harms that the mishap added, the gravest first.</param>
+internal sealed record MishapTrial(string Label, IReadOnlyList<(RunKey Key, Damage[] Added)> Runs)
+{
+    /// <summary>Each harmed run's gravest harm.</summary>
+    public IEnumerable<(RunKey Key, Damage Damage)> Gravest => Runs.Where(run => run.Added.Length > 0)
+        .Select(run => (run.Key, Damage: run.Added[0])).OrderBy(run => run.Damage.Kind);
+
+    public int Severity => Gravest.Select(run => run.Damage.Severity).DefaultIfEmpty().Max();
+
+    public DamageKind? Kind => Gravest.Select(DamageKind? (run) => run.Damage.Kind).FirstOrDefault();
+
+    /// <summary>The harms that are as severe as the trial, such as <c>halt in 3 of 5 runs</c>. A halt is never left
+    /// out.</summary>
+    public string Text => Kind is null ? "no harm" : string.Join(", ",
+        from run in Gravest
+        where run.Damage.IsGrave || run.Damage.Kind == Kind
+        group run.Damage by run.Damage.Kind into same
+        select DescribeRuns(same.MaxBy(damage => damage.Size)!.Text, same.Count(), Runs.Count));
+
+    public static string DescribeRuns(string harm, int harmed, int runs) =>
+        FormattableString.Invariant($"{harm} in {harmed} of {Words.Count(runs, "run")}");
+}
+
+/// <summary>What the search has found out about one mishap.</summary>
+internal sealed class MishapTrials(PlanMishap mishap)
+{
+    public PlanMishap Mishap => mishap;
+
+    /// <summary>The trials, by the index of their size.</summary>
+    public SortedDictionary<int, MishapTrial> BySize { get; } = [];
+
+    /// <summary>Why the mishap has no result; null if it has one.</summary>
+    public string? Obstacle { get; set; } = mishap.Obstacle;
+
+    /// <summary>The same mishap with more changed chunks; null unless that was tried.</summary>
+    public MishapTrials? WithLargerShare { get; set; }
+
+    /// <summary>The mishap with its advice followed; null unless that was tried.</summary>
+    public MishapTrials? Remedied { get; set; }
+
+    /// <summary>The trials of <see cref="PlanMishap.Milder"/>; null unless that was tried.</summary>
+    public MishapTrials? Milder { get; set; }
+
+    /// <summary>The index of the first size that the network does not bear; null if it bears all.</summary>
+    public int? Onset => FindFirst(trial => trial.Severity > 0);
+
+    /// <summary>The index of the first size with any harm, even to single nodes; null for none.</summary>
+    public int? FirstDamaged => FindFirst(trial => trial.Kind is not null);
+
+    public int[] NextSizes => Obstacle is not null ? [] : SizeSearch.Next(mishap.Sizes.Count, mishap.FirstTries,
+        BySize.ToDictionary(trial => trial.Key, trial => trial.Value.Severity));
+
+    /// <summary>Whether the advice prevented the harm without a halt, if that was to be tried.</summary>
+    public bool HasRemedy => mishap.Remedy is null || (Remedied is { Obstacle: null } remedied
+        && !remedied.BySize[0].Runs.SelectMany(run => run.Added).Any(damage =>
+            damage.Kind is DamageKind.Halt || BySize.Values.Any(trial => trial.Kind == damage.Kind)));
+
+    /// <summary>These trials, and all that followed from them.</summary>
+    public IEnumerable<MishapTrials> WithSequels => ((MishapTrials?[])[WithLargerShare, Remedied, Milder])
+        .OfType<MishapTrials>().SelectMany(sequel => sequel.WithSequels).Prepend(this);
+
+    private int? FindFirst(Func<MishapTrial, bool> isWanted) =>
+        BySize.Where(trial => isWanted(trial.Value)).Select(int? (trial) => trial.Key).FirstOrDefault();
+}
