@@ -45,7 +45,10 @@ internal sealed record Damage(DamageKind Kind, string Noun, double Size = 0, dou
         }
     }
 
-    public string Text => Kind is DamageKind.Stall ? $"{Words.Time(Size)} {Noun}" : Noun;
+    /// <summary>Whether it is a stall that the run's end cut short.</summary>
+    public bool IsOpen { get; private init; }
+
+    public string Text => Kind is DamageKind.Stall ? $"{(IsOpen ? "over " : "")}{Words.Time(Size)} {Noun}" : Noun;
 
     /// <summary>A run's harms, the gravest first. They include planned pauses and short stalls.</summary>
     public static IEnumerable<Damage> FindAll(Measurement run, TestedPlan plan) =>
@@ -82,8 +85,11 @@ internal sealed record Damage(DamageKind Kind, string Noun, double Size = 0, dou
     private static IEnumerable<Damage> FindStalls(Measurement run) =>
         from stall in RunStalls.FindReportable(run)
         where stall.Stage is not StalledStage.Execution
-        group stall.Length.Seconds.Value by stall.SymptomKindOfStage into stage
-        select new Damage(DamageKind.Stall, $"without {stage.Key.Row().Stage}", stage.Max(), Stall.OutageSeconds);
+        group stall by stall.SymptomKindOfStage into stage
+        let longest = stage.MaxBy(stall => stall.Length.Seconds.Value)!
+        select new Damage(DamageKind.Stall, $"without {stage.Key.Row().Stage}", longest.Length.Seconds.Value,
+            Stall.OutageSeconds)
+        { IsOpen = longest.IsOpen };
 
     private static IEnumerable<Damage> FindLosses(Measurement run, TestedPlan plan)
     {

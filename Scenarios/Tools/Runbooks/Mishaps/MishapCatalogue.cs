@@ -33,8 +33,8 @@ internal sealed class MishapCatalogue(TestedPlan plan, MishapEdits edits)
 
     private static MishapSize[] ByNodes<T>(T[] nodes, Func<T[], YamlMapping> condition) =>
     [
-        .. Enumerable.Range(1, nodes.Length).Select(count => new MishapSize(Invariant($"nodes-{count}"),
-            Invariant($"{count} of {nodes.Length}"), condition(nodes[..count]))),
+        .. Enumerable.Range(1, nodes.Length).Select(count =>
+            new MishapSize(Invariant($"nodes-{count}"), Invariant($"{count}"), condition(nodes[..count]))),
     ];
 
     /// <summary>The nodes restart soon after the staging, which is the worst case.</summary>
@@ -45,12 +45,13 @@ internal sealed class MishapCatalogue(TestedPlan plan, MishapEdits edits)
             ByNodes(staged, early => edits.Add("mistakes", early.GroupBy(node => node.At, node => node.Node)
                 .Select(same => MishapEdits.Act("crash", same, RestartTime(same.Key))))))
         {
+            Total = staged.Length,
             FirstTries = [0, staged.Length - 1],
             IsRandom = true,
             DependsOnShare = true,
             // The pause of a restart has nothing to do with its image.
             Counts = damage => damage.IsGrave || damage.Kind is DamageKind.Divergence,
-            Advice = borne => borne == 0 ? "Do not stage it." : Invariant($"Stage it on at most {borne}, or on none."),
+            Advice = borne => borne == 0 ? "Do not stage it." : $"Stage it on at most {Words.Count(borne, "node")}.",
         };
 
         SimTime RestartTime(SimTime stagedAt) =>
@@ -64,11 +65,12 @@ internal sealed class MishapCatalogue(TestedPlan plan, MishapEdits edits)
         PlanMishap never = new($"{name}-never", $"{role} nodes never upgrade", edits.WithFixedEnd,
             ByNodes(nodes, late => edits.Delay(late, MishapEdits.Forever)))
         {
+            Total = nodes.Length,
             // If the images do not understand each other, a network that stays old works, and a mixed one may not.
             FirstTries = plan.ChangesNetworking ? [(nodes.Length - 1) / 2] : [],
             DependsOnShare = role is Role.Execution or Role.Verification && plan.RequiresApprovals,
             Counts = damage => damage.Kind is not DamageKind.StuckNodes,
-            Advice = borne => $"Begin only once {Words.Count(nodes.Length - borne, "node is", "nodes are")} ready.",
+            Advice = borne => $"First have {Words.Count(nodes.Length - borne, $"{name} node")} ready.",
             Obstacle = plan.Upgrade.Late is null ? null : "the plan has its own 'late'",
         };
         yield return never with
@@ -106,8 +108,8 @@ internal sealed class MishapCatalogue(TestedPlan plan, MishapEdits edits)
     private IEnumerable<PlanMishap> Joiners()
     {
         if (executors.Length == 0 || !plan.IsBreaking) yield break;
-        yield return Joiner("early-joiner", "early on the new", edits.Before, plan.Release, plan.Old);
-        yield return Joiner("late-joiner", "late on the old", edits.After, plan.Old, plan.Release);
+        yield return Joiner("early-joiner", "early, on the new", edits.Before, plan.Release, plan.Old);
+        yield return Joiner("late-joiner", "late, on the old", edits.After, plan.Old, plan.Release);
 
         PlanMishap Joiner(string name, string how, SimTime at, Image image, Image right) => OfOneNode(name,
             $"An execution node joins {how} image", edits.Join(at, image), right, edits.Join(at, right)) with
@@ -153,7 +155,7 @@ internal sealed class MishapCatalogue(TestedPlan plan, MishapEdits edits)
             // A rare bug can pass a soak that stops a frequent one.
             FirstTries = [.. Enumerable.Range(0, BugShares.Length)],
             IsRandom = true,
-            Advice = _ => "First replay sealed blocks with the release.",
+            Advice = _ => "First replay sealed blocks with it.",
         };
 
         YamlMapping WithBug(string share) => edits.ChangeRelease(image => image.With("bugs",
@@ -164,19 +166,22 @@ internal sealed class MishapCatalogue(TestedPlan plan, MishapEdits edits)
     private IEnumerable<PlanMishap> Rollback()
     {
         if (executors.Length == 0 || plan.Activation is null || plan.Old == plan.Release) yield break;
+
+        // After a spork, operators take a while to start their nodes at all.
+        SimTime at = plan.Upgrade.Strategy.Spork is null ? edits.Resumption + RollbackDelay : edits.After;
         YamlMapping relabelled = edits.ReleaseKeys.With("name", "old-code").With("behaviours", null).With("bugs", null);
-        yield return new("rollback", "Execution nodes roll back after the activation", edits.Scenario,
+        yield return new("rollback", "Execution nodes return to the old version", edits.Scenario,
             MishapSize.Once(ReturnTo(plan.Old.Name, [])))
         {
             // The nodes restart together, and use the old rules on purpose.
-            Counts = damage => damage.Kind is DamageKind.Halt,
+            Counts = damage => damage.Kind is DamageKind.Halt or DamageKind.UnfinishedUpgrade,
             Advice = _ => $"Have the old code ready as {plan.Release.Version}.",
             Remedy = ReturnTo("old-code", [relabelled]),
         };
 
-        YamlMapping ReturnTo(string image, YamlMapping[] added) =>
-            edits.Withdraw(edits.Resumption + RollbackDelay, image, edits.Rollouts, Mapping(
-                ("of", Mapping(("role", "execution"))), ("not-before-height", plan.Height)), added);
+        YamlMapping ReturnTo(string image, YamlMapping[] added) => edits.Withdraw(at, image, ("mistakes",
+            plan.Entries("upgrade", "mistakes").Append(MishapEdits.Act("swap", executors, at).With("image", image))),
+            ("images", added.Length == 0 ? null : plan.Entries("upgrade", "images").Concat(added)));
     }
 
     private IEnumerable<PlanMishap> Cancellation()
@@ -187,7 +192,7 @@ internal sealed class MishapCatalogue(TestedPlan plan, MishapEdits edits)
             .TakeWhile(time => time < at)];
         if (times.Length == 0) yield break;
         int inTime = times.Count(time => plan.ViewAt(time) + plan.FreezePeriod < height);
-        yield return new("cancellation", "Governance cancels, before the height", edits.Scenario,
+        yield return new("cancellation", "Governance cancels shortly before the height", edits.Scenario,
             [.. times.Select(time => new MishapSize($"at-{MishapEdits.TextOf(time)}",
                 Invariant($"{height - plan.ViewAt(time):N0} blocks"), CancelAt(time)))])
         {
@@ -196,9 +201,16 @@ internal sealed class MishapCatalogue(TestedPlan plan, MishapEdits edits)
             Advice = _ => "After the deadline below, carry on.",
         };
 
-        YamlMapping CancelAt(SimTime time) => edits.Withdraw(time + step.Times(1, 2), plan.Old.Name,
-                edits.Rollouts.Where((_, index) => plan.StartOf(index) < time), Mapping(("restart", "false")), [])
-            .With(edits.AddGovernance(Mapping(("at", MishapEdits.TextOf(time)), ("delete-boundary", height))));
+        YamlMapping CancelAt(SimTime time)
+        {
+            SimTime withdrawn = time + step.Times(1, 2);
+            int[] begun = [.. Enumerable.Range(0, plan.Upgrade.Rollouts.Count).Where(one => plan.StartOf(one) < time)];
+            YamlMapping[] unstaging = begun.Any(one => plan.Upgrade.Rollouts[one].Image == plan.ReleaseIndex)
+                ? [Mapping(("image", plan.Old.Name), ("from", MishapEdits.TextOf(withdrawn)), ("restart", "false"))] : [];
+            return edits.Withdraw(withdrawn, plan.Old.Name,
+                    ("rollouts", List(begun.Select(one => edits.Rollouts[one]).Concat(unstaging))))
+                .With(edits.AddGovernance(Mapping(("at", MishapEdits.TextOf(time)), ("delete-boundary", height))));
+        }
     }
 
     /// <summary>The plan's own pause may be too long already, so the base case has a short one.</summary>

@@ -85,15 +85,12 @@ internal sealed class MishapEdits
         ("after", (plan.Height ?? plan.View) is null ? TextOf(Resumption) : null))));
 
     /// <summary>Replaces the release by another image, also for the nodes that exit later.</summary>
-    /// <param name="rollouts">The plan's rollouts that take place.</param>
-    /// <param name="rolloutKeys">Further keys of the rollout that installs the image.</param>
-    public YamlMapping Withdraw(SimTime at, string image, IEnumerable<YamlMapping> rollouts, YamlMapping rolloutKeys,
-        YamlMapping[] addedImages)
+    /// <param name="keys">The keys of <c>upgrade</c> that install the image.</param>
+    public YamlMapping Withdraw(SimTime at, string image, params IReadOnlyList<(string, object?)> keys)
     {
         YamlMapping[] releases = plan.Entries("upgrade", "releases");
-        return InUpgrade(("images", addedImages.Length == 0 ? null : Images.Concat(addedImages)),
-            ("releases", releases.Length == 0 ? null : releases.Append(Mapping(("image", image), ("at", TextOf(at))))),
-            ("rollouts", rollouts.Append(Mapping(("image", image), ("from", TextOf(at))).With(rolloutKeys))));
+        return InUpgrade([.. keys,
+            ("releases", releases.Length == 0 ? null : releases.Append(Mapping(("image", image), ("at", TextOf(at)))))]);
     }
 
     /// <summary>A further execution node, which the rollouts leave out. It starts with the epoch's setup phase.
@@ -102,12 +99,15 @@ internal sealed class MishapEdits
     {
         NodeSpec joiner = plan.FindUpgrading(Role.Execution)[0] with { Name = JoinerName, Operator = JoinerName };
         YamlMapping of = Of([joiner]);
+
+        // Every node starts on the first image, unless 'initial' names another.
+        YamlMapping[] initial = image == plan.Upgrade.Images[0] ? [] : [Mapping(("image", image.Name), ("of", of))];
         return Mapping(
             ("nodes", file.WriteNodes(MishapFile.JoinerList, [.. plan.Nodes, joiner], plan.Run.Spec.Network.Regions)),
             ("protocol", Mapping(("staking-views", Math.Max(1, plan.ViewAt(SimTime.Max(SimTime.Zero, at)))),
                 ("members", plan.Entries("protocol", "members").Append(Mapping(("of", of), ("joins", 1)))))),
             ("upgrade", Mapping(("rollouts", Rollouts.Select(WithoutJoiner)),
-                ("initial", plan.Entries("upgrade", "initial").Append(Mapping(("image", image.Name), ("of", of)))))));
+                ("initial", plan.Entries("upgrade", "initial").Concat(initial)))));
 
         static YamlMapping WithoutJoiner(YamlMapping rollout)
         {

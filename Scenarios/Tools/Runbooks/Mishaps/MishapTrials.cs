@@ -15,16 +15,13 @@ internal sealed record MishapTrial(string Label, IReadOnlyList<(RunKey Key, Dama
 
     public DamageKind? Kind => Gravest.Select(DamageKind? (run) => run.Damage.Kind).FirstOrDefault();
 
-    /// <summary>The harms that are as severe as the trial, such as <c>halt in 3 of 5 runs</c>. A halt is never left
-    /// out.</summary>
-    public string Text => Kind is null ? "no harm" : string.Join(", ",
+    /// <summary>The gravest harm, such as <c>halt in 3 of 5 runs</c>. A halt is never left out.</summary>
+    public string Text => Kind is null ? $"no harm in {Words.Count(Runs.Count, "run")}" : string.Join(", ",
         from run in Gravest
         where run.Damage.IsGrave || run.Damage.Kind == Kind
         group run.Damage by run.Damage.Kind into same
-        select DescribeRuns(same.MaxBy(damage => damage.Size)!.Text, same.Count(), Runs.Count));
-
-    public static string DescribeRuns(string harm, int harmed, int runs) =>
-        FormattableString.Invariant($"{harm} in {harmed} of {Words.Count(runs, "run")}");
+        select FormattableString.Invariant(
+            $"{same.MaxBy(damage => damage.Size)!.Text} in {same.Count()} of {Words.Count(Runs.Count, "run")}"));
 }
 
 /// <summary>What the search has found out about one mishap.</summary>

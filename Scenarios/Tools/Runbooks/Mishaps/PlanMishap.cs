@@ -14,6 +14,9 @@ internal sealed record PlanMishap(string Name, string Title, YamlMapping Scenari
     /// <summary>The indexes of the sizes with which the <see cref="SizeSearch"/> begins.</summary>
     public IReadOnlyList<int> FirstTries { get; init; } = [];
 
+    /// <summary>The number of nodes that it can affect, if its size is a number of nodes; otherwise null.</summary>
+    public int? Total { get; init; }
+
     /// <summary>Whether its harm depends on which chunks change, so that it needs more seeds.</summary>
     public bool IsRandom { get; init; }
 

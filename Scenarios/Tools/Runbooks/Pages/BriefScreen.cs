@@ -43,8 +43,6 @@ internal static class BriefScreen
                     right.ElementAtOrDefault(line));
         }
 
-        yield return "";
-
         string Join(string? title, string bears, string? harm) =>
             $"{(title ?? "").PadRight(titleWidth)}{Gap}{bears.PadRight(bearsWidth)}{Gap}{harm}";
     }

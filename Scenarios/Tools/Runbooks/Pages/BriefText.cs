@@ -66,14 +66,16 @@ internal static class BriefText
             .. from damage in runs.SelectMany(run => Damage.FindAll(run, plan))
                orderby damage.Kind
                group damage by damage.Noun into same
-               select MishapTrial.DescribeRuns(Describe(same.MaxBy(one => one.Size)!), same.Count(), runs.Count),
+               let count = same.Count()
+               select Describe(same.MaxBy(one => one.Size)!)
+                   + (count == runs.Count && !same.First().IsGrave ? "" : $" in {Words.Count(count, "run")}"),
         ];
-        return harms.Length == 0 ? $"{condition}: no stall and no harm in {Words.Count(runs.Count, "run")}."
-            : $"{condition}: {string.Join("; ", harms)}.";
+        return $"{condition} ({Words.Count(runs.Count, "run")}): "
+            + (harms.Length == 0 ? "no harm, and no stall over 10 s." : $"{string.Join("; ", harms)}.");
 
         static string Describe(Damage worst) => worst.Kind switch
         {
-            DamageKind.Stall => $"up to {worst.Text}",
+            DamageKind.Stall => worst.IsOpen ? worst.Text : $"up to {worst.Text}",
             DamageKind.ExpiredTransactions or DamageKind.LostTransactions =>
                 FormattableString.Invariant($"up to {worst.Size:N0} {worst.Noun}"),
             _ => worst.Noun,

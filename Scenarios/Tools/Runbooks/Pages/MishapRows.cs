@@ -23,17 +23,17 @@ internal static class MishapRows
     public static IEnumerable<(string Name, string Text)> DescribeOthers(IEnumerable<MishapTrials> mishaps)
     {
         MishapTrials[] all = [.. mishaps.SelectMany(WithMilder)];
-        string[] harmless =
+        (string, string)[] harmless =
         [
             .. from trials in all
                where trials.Obstacle is null && !RowsOf(trials).Any()
                let largest = trials.BySize.Values.Last()
-               let size = largest.Label.Length == 0 ? "" : $" ({largest.Label})"
+               let size = largest.Label.Length == 0 ? "" : $" ({LabelOf(trials, largest)})"
                let share = trials.WithLargerShare is { Obstacle: null } ? $", also {IfLarger}" : ""
                group Lowered(trials.Mishap.Title) + size by Words.Count(largest.Runs.Count, "seed") + share into same
-               select $"With {same.Key}: {string.Join("; ", same)}.",
+               select ($"No harm with {same.Key}", $"{string.Join("; ", same)}."),
         ];
-        if (harmless.Length > 0) yield return ("No harm", string.Join(' ', harmless));
+        foreach ((string, string) line in harmless) yield return line;
 
         string[] untried =
         [
@@ -48,6 +48,9 @@ internal static class MishapRows
     }
 
     private static string Lowered(string title) => $"{char.ToLowerInvariant(title[0])}{title[1..]}";
+
+    private static string LabelOf(MishapTrials trials, MishapTrial trial) =>
+        trials.Mishap.Total is { } total ? FormattableString.Invariant($"{trial.Label} of {total}") : trial.Label;
 
     private static MishapTrials[] WithMilder(MishapTrials trials) =>
         trials.Milder is { } milder ? [milder, trials] : [trials];
@@ -72,14 +75,16 @@ internal static class MishapRows
         {
             (true, _) => borne == 0 ? "no" : "yes",
             (_, 0) => "none",
-            _ => trials.BySize[borne - 1].Label,
+            _ => LabelOf(trials, trials.BySize[borne - 1]),
         };
 
         List<string> harms = [];
         DamageKind? previous = null;
-        foreach (MishapTrial trial in trials.BySize.Values)
+        foreach ((int index, MishapTrial trial) in trials.BySize)
         {
-            if (trial.Kind != previous) harms.Add(isSingle ? trial.Text : $"{trial.Label}: {trial.Text}");
+            // Where chance decides, a few runs without harm say little, so their number stands beside them.
+            bool isLucky = mishap.IsRandom && index == borne - 1 && trial.Kind is null;
+            if (trial.Kind != previous || isLucky) harms.Add(isSingle ? trial.Text : $"{trial.Label}: {trial.Text}");
             previous = trial.Kind;
         }
 

@@ -56,9 +56,9 @@ internal static class PlanWarnings
     {
         EpochLengths lengths = result.Occasion.ChainLengths;
         (TimeSpan From, TimeSpan Until)? restarts = FindConsensusRestarts(result);
-        string danger = restarts is null ? "A repair can restart all consensus nodes"
-            : Invariant($"If {100 * lengths.FatalShareWithoutKeys:0}% of the consensus nodes restart");
-        string effect = $"{danger} in a DKG, {(restarts is null ? "and so cause" : "they cause")} epoch fallback mode.";
+        string effect = restarts is null ? "A repair in it can cause epoch fallback mode."
+            : Invariant($"If {100 * lengths.FatalShareWithoutKeys:0}% of the consensus nodes restart in it, epoch ")
+                + "fallback mode follows.";
         if (result.Occasion is not { At: { } at, Epoch: { } epoch }) return $"{effect} --epoch-ends checks the date.";
         if (epoch.IsFallback)
             return "None runs in epoch fallback mode. Recover before or after the upgrade, as recovery needs sealing.";
@@ -74,7 +74,7 @@ internal static class PlanWarnings
             + "'committed'.";
         return restarts is not null && near[0].DkgStart < last
             ? $"{periods} The plan restarts consensus nodes then. {effect} Reschedule, or pause those restarts."
-            : $"{periods} A repair could restart all consensus nodes then, and so cause epoch fallback mode. "
+            : $"{periods} A repair could restart all consensus nodes then, which causes epoch fallback mode. "
                 + "Reschedule.";
 
         static string Period(EpochAhead one) => Invariant($"{one.DkgStart:yyyy-MM-dd HH:mm} to {one.DkgEnd:HH:mm}");

@@ -6,7 +6,8 @@ namespace FlowSim.Scenarios.Runbooks;
 internal static class PreparationSteps
 {
     public const string AfterRestart = "After every restart, run 'sh settings.sh' if you saved settings, and check the "
-        + $"node as in '{WatchStep}'. {NodeScripts.RepairsPage} says what to do after any answer but HEALTHY.";
+        + $"node as in '{WatchStep}'. {NodeScripts.RepairsPage} says what to do after any answer but HEALTHY. In a "
+        + "command, RESTART stands for yours that stops the node and starts the release.";
 
     /// <summary>What a step does if the chain or a node fails.</summary>
     public const string SeeStall = $"Call, and follow 'In a stall' in {NodeScripts.RepairsPage}.";

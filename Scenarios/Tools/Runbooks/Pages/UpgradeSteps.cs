@@ -176,7 +176,7 @@ internal sealed class UpgradeSteps(TestedPlan plan, Occasion occasion)
         return
         [
             new("Restart after the last old seal", Actor.Verification,
-                $"Start this in good time. RESTART is your command that starts {plan.Release.Version}.",
+                "Start this before the deadline for cancelling.",
                 NodeScripts.WatchCommand($"sealed {lastOld} && RESTART"),
                 $"The node restarts within {Words.Time(drain.Window)} after that seal. Report it.",
                 "Call. Never restart by the clock."),
