@@ -1,5 +1,4 @@
 using FlowSim.Analysis.Measures;
-using FlowSim.Analysis.Statistics;
 
 namespace FlowSim.Analysis.Comparison;
 
@@ -72,34 +71,4 @@ internal record Bound(Limit Limit, string? Than, IReadOnlyList<string> Condition
 
     /// <summary>The set that another is compared with: in a sweep, the named line's set at the same level.</summary>
     internal string? ReferenceOf(string set) => ReferenceBySet?.GetValueOrDefault(set) ?? Than;
-
-    /// <summary>Checks a set against this limit.</summary>
-    /// <returns>Null if the set meets the limit.</returns>
-    public Breach? FindBreach(string set, VariantRuns variant) =>
-        Check(set, variant) is { Verdict: not BoundVerdict.Met } check
-            ? new Breach(this, variant.Condition, check.Estimate, IsSignificant: check.Verdict is BoundVerdict.Missed)
-            : null;
-
-    /// <summary>The estimate that the limit is compared with; null if there is none.</summary>
-    internal Estimate? EstimateOf(string set, VariantRuns variant) => Check(set, variant)?.Estimate;
-
-    /// <summary>The runs of a set that break the limit, however few they are; null for none.</summary>
-    public RareBreach? FindRareBreach(string set, VariantRuns variant)
-    {
-        // For a metric of the observation window, the limit applies to the mean, which already includes rare runs.
-        if (Limit.Metric.IsWindowMetric || Check(set, variant) is not { } check) return null;
-        if (Than is not null && check.Cause is UnknownCause.Untested) return null;
-        CensoredValue[] values = [.. check.Runs.Select(run => run.Observed.Value).OfType<CensoredValue>()];
-        CensoredValue[] beyond =
-            [.. values.Where(value => !Limit.IsMet(value)).OrderByDescending(value => Limit.Excess(value.Value))];
-        return beyond.Length == 0
-            ? null
-            : new RareBreach(this, variant.Condition, beyond.Length, values.Length, beyond[0])
-            {
-                Symptoms = Limit.SymptomsIn([.. check.Runs.Select(run => run.Run).OfType<Measurement>()]),
-            };
-    }
-
-    private SetCheck? Check(string set, VariantRuns variant) =>
-        AppliesTo(set) ? BoundJudge.ForLimits.Judge(this, set, variant) : null;
 }

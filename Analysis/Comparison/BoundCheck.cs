@@ -150,4 +150,41 @@ internal sealed record SetCheck(Bound Bound, string Set, string Condition, IRead
 
     public RunCheck? WorstRun => Runs.Where(run => run.Observed.Value is not null)
         .MaxBy(run => Bound.Limit.Severity(run.Verdict, run.Observed.Value!.Value.Value));
+
+    /// <summary>The runs that break a limit, however few they are; null for none.</summary>
+    public RareBreach? RareBreach
+    {
+        get
+        {
+            Limit limit = Bound.Limit;
+            // For a metric of the observation window, the limit applies to the mean, which already includes rare runs.
+            if (limit.Metric.IsWindowMetric || (Bound.Than is not null && Cause is UnknownCause.Untested)) return null;
+            CensoredValue[] values = [.. Runs.Select(run => run.Observed.Value).OfType<CensoredValue>()];
+            CensoredValue[] beyond =
+                [.. values.Where(value => !limit.IsMet(value)).OrderByDescending(value => limit.Excess(value.Value))];
+            return beyond is [] ? null : new RareBreach(beyond.Length, values.Length, beyond[0]);
+        }
+    }
+
+    /// <summary>Whether a limit is not met, and its estimate breaks it with worst-case values for censored runs.
+    /// </summary>
+    public bool IsBeyondAtWorst
+    {
+        get
+        {
+            if (Verdict is BoundVerdict.Met) return false;
+            (_, double? min, double? max) = Bound.Limit;
+            if (Estimate?.PossibleMeans is var (lowest, highest)) return highest > max || lowest < min;
+            return (Estimate?.Censoring is CensoringKind.AtLeast && max is not null)
+                || (Estimate?.Censoring is CensoringKind.AtMost && min is not null);
+        }
+    }
+}
+
+/// <summary>Runs that break a limit.</summary>
+/// <param name="Total">The number of measured runs.</param>
+/// <param name="Worst">The value furthest beyond the limit.</param>
+internal sealed record RareBreach(int Runs, int Total, CensoredValue Worst)
+{
+    public double Share => (double)Runs / Total;
 }

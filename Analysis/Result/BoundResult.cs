@@ -17,7 +17,7 @@ internal enum BoundKey : byte
 internal sealed record BoundResult(BoundKey Key, int Entry)
 {
     /// <summary>The bound in words, without its sets and conditions.</summary>
-    public string Bound => (Check.Bound with { Set = null, Conditions = [] }).TextOf(inPercent: true);
+    public string Bound => Unscoped.TextOf(inPercent: true);
 
     public string Metric => Check.Bound.Limit.Metric.Name;
 
@@ -57,12 +57,31 @@ internal sealed record BoundResult(BoundKey Key, int Entry)
 
     internal SetCheck Check { get; init; } = null!;
 
+    /// <summary>Whether <c>bounds</c> lists it. It does not if the set has no runs under the condition.</summary>
+    internal bool IsListed { get; init; } = true;
+
     internal Bound Source => Check.Bound;
+
+    /// <summary>As <see cref="Bound"/>, but a share is not in percent.</summary>
+    internal string PlainText => Unscoped.Text;
+
+    internal RareBreach? RareBreach => Check.RareBreach;
+
+    /// <summary>The verdict as <c>limits</c> names it.</summary>
+    internal LimitState State => Verdict switch
+    {
+        BoundVerdict.Met => LimitState.Met,
+        BoundVerdict.Missed => LimitState.Broken,
+        _ => LimitState.Unconfirmed,
+    };
 
     internal BoundEvidence Evidence => BoundEvidence.Of(Check);
 
     /// <summary>The statistic that was judged; null if there is none, or each run was judged.</summary>
     internal IntervalEstimate? Estimate => IntervalEstimate.OfLimitCheck(Check.Estimate, Source.Limit.Metric);
+
+    /// <summary>The <see cref="Estimate"/>, unless it meets the bound.</summary>
+    internal IntervalEstimate? UnmetEstimate => Verdict is BoundVerdict.Met ? null : Estimate;
 
     /// <summary>The runs' symptoms, if the bound is on those.</summary>
     internal IReadOnlyList<SharedSymptom> Symptoms =>
@@ -79,6 +98,8 @@ internal sealed record BoundResult(BoundKey Key, int Entry)
 
     /// <summary>Whether a guaranteed zero meets the bound, so that its statistic needs no interval.</summary>
     internal bool IsMetByDesign => Verdict is BoundVerdict.Met && !AppliesToEachRun && Evidence.IsZeroByConstruction;
+
+    private Bound Unscoped => Source with { Set = null, Conditions = [] };
 
     private CensoredValue? JudgedValue
     {
@@ -97,15 +118,6 @@ internal sealed record BoundResult(BoundKey Key, int Entry)
             return new CensoredValue(estimate.Value, estimate.Censoring);
         }
     }
-
-    /// <summary>The verdicts on a study's limits, for a result that has no scenario file.</summary>
-    internal static IEnumerable<BoundResult> OfLimits(StudyComparison comparison) =>
-        from entry in (comparison.Shortlist?.Limits ?? []).Index()
-        from variant in comparison.Variants
-        from set in variant.Judged.Study.Sets
-        where entry.Item.Judges(set, variant.Name)
-        let check = BoundJudge.ForLimits.Judge(entry.Item, set, new VariantRuns(variant.Name, variant.Judged.Runs))
-        select new BoundResult(BoundKey.Limits, entry.Index) { Check = check };
 
     /// <summary>The same result with other names for its sets.</summary>
     internal BoundResult WithSetLabels(Func<string, string> label) => this with

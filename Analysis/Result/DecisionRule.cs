@@ -249,7 +249,7 @@ internal sealed partial class DecisionRule
     {
         if (set.Place is SetPlace.Winner || set.IsRuledOut) return set.Place;
         bool breaksLimit = limits is not null && limits.Sets.Any(standing =>
-            standing.Set == set.Set && standing.Breaches.Any(breach => breach.IsBeyondAtWorst));
+            standing.Set == set.Set && standing.Checks.Any(check => check.IsBeyondAtWorst));
         if (breaksLimit) return SetPlace.BreaksLimit;
         return TrailsAtWorst(set.Set, eligible) ? SetPlace.Beaten : set.Place;
     }

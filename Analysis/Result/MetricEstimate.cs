@@ -1,6 +1,5 @@
 using FlowSim.Analysis.Comparison;
 using FlowSim.Analysis.Measures;
-using FlowSim.Analysis.Metrics;
 using FlowSim.Analysis.Statistics;
 
 namespace FlowSim.Analysis.Result;
@@ -137,45 +136,16 @@ public sealed record LimitResult(string Set, string Condition, string Metric, st
     /// <summary>Whether <see cref="Worst"/> is only a bound, because its run halted or ended first.</summary>
     public CensoringKind WorstCensoring { get; init; }
 
-    /// <summary>For a limit on symptoms, the symptoms that the set has.</summary>
-    internal IReadOnlyList<SharedSymptom> Symptoms { get; init; } = [];
-
-    /// <summary>The limit behind the text in <c>Limit</c>; null if a library caller gave only the text.</summary>
-    internal Bound? Source { get; init; }
-
-    /// <summary>The limit with a share in percent, like the value beside it.</summary>
-    internal string TextInPercent => Source?.TextOf(inPercent: true) ?? Limit;
-
-    internal MetricDefinition MetricInUnitOfLimit => Source?.Quantity ?? MetricCatalogue.Named(Metric);
-
-    /// <summary>One result for each limit and condition that a set's estimate may break, or that some of its runs
-    /// break; the worst first.</summary>
-    internal static IEnumerable<LimitResult> FindAll(SetStanding set) =>
-        from limitAndCondition in set.Breaches.Select(candidate => (candidate.Limit, candidate.Condition))
-            .Union(set.RareBreaches.Select(rareBreach => (rareBreach.Limit, rareBreach.Condition)))
-        let breach =
-            set.Breaches.FirstOrDefault(candidate => (candidate.Limit, candidate.Condition) == limitAndCondition)
-        let rare =
-            set.RareBreaches.FirstOrDefault(rareBreach => (rareBreach.Limit, rareBreach.Condition) == limitAndCondition)
-        let state = StateOf(breach?.IsSignificant)
-        let limit = limitAndCondition.Limit with { Conditions = [], ExcludedConditions = [], Set = null }
-        orderby state descending
-        select new LimitResult(set.Set, limitAndCondition.Condition, limit.Limit.Metric.Name, limit.Text, state)
+    internal static LimitResult Of(BoundResult limit)
+    {
+        RareBreach? rare = limit.RareBreach;
+        return new(limit.Set, limit.Condition, limit.Metric, limit.PlainText, limit.State)
         {
-            Source = limit,
-            Estimate = IntervalEstimate.OfLimitCheck(breach?.Figure, limitAndCondition.Limit.Limit.Metric),
+            Estimate = limit.UnmetEstimate,
             Runs = rare?.Runs ?? 0,
             OfRuns = rare?.Total ?? 0,
             Worst = rare?.Worst.Value,
             WorstCensoring = rare?.Worst.Censoring ?? CensoringKind.None,
-            Symptoms = rare?.Symptoms ?? [],
         };
-
-    /// <param name="isBreachSignificant">Null if the estimate has no breach.</param>
-    private static LimitState StateOf(bool? isBreachSignificant) => isBreachSignificant switch
-    {
-        null => LimitState.Met,
-        false => LimitState.Unconfirmed,
-        true => LimitState.Broken,
-    };
+    }
 }

@@ -42,7 +42,7 @@ internal sealed record ParameterSweep(string Key, IReadOnlyList<string> Sets)
         return swept.Any(BreaksLimit) ? result with { Drawbacks = [.. result.Drawbacks.Union(costs)] } : result;
 
         bool BreaksLimit(string set) => decision.PlaceOf(set).IsRuledOut
-            && result.Limits.Any(limit => limit.Set == set && limit.State is not LimitState.Met);
+            && result.JudgedBounds.BreachesOf(set).Any(limit => limit.Verdict is not BoundVerdict.Met);
 
         IReadOnlyList<Drawback> CostsOf(string set, string? reference)
         {

@@ -180,8 +180,11 @@ public sealed record ExpectationResult(string Metric, string? Set, double? Min, 
     public string? Than { get; init; }
 
     /// <summary>Sums the verdicts on a bound over its sets and conditions.</summary>
-    internal static ExpectationResult Of(Bound bound, IEnumerable<BoundResult> verdicts) => new(
-        bound.Limit.Metric.Name, bound.Set, bound.Limit.Min, bound.Limit.Max,
-        verdicts.Sum(verdict => verdict.Runs), verdicts.Sum(verdict => verdict.Check.FailingRuns.Count))
-    { Than = bound.Than };
+    internal static ExpectationResult Of(IEnumerable<BoundResult> verdicts)
+    {
+        Bound bound = verdicts.First().Source;
+        return new(bound.Limit.Metric.Name, bound.Set, bound.Limit.Min, bound.Limit.Max,
+            verdicts.Sum(verdict => verdict.Runs), verdicts.Sum(verdict => verdict.Check.FailingRuns.Count))
+        { Than = bound.Than };
+    }
 }

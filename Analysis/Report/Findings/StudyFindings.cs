@@ -1,3 +1,4 @@
+using FlowSim.Analysis.Comparison;
 using FlowSim.Analysis.Measures;
 using FlowSim.Analysis.Metrics;
 using FlowSim.Analysis.Result;
@@ -16,17 +17,18 @@ internal static class StudyFindings
 
     /// <summary>The runs that break a limit, in all sets and under all conditions.</summary>
     public static IEnumerable<Occurrence> AllBreaches(ScenarioResult result) =>
-        result.Limits.Where(limit => limit.Runs > 0).Select(limit => OccurrenceOfLimit(result, limit));
+        result.JudgedBounds.Breaches.Where(limit => limit.RareBreach is not null)
+            .Select(limit => OccurrenceOfLimit(result, limit));
 
     /// <summary>The whole sentence, if only one set and condition breaks a limit.</summary>
     public static IEnumerable<string> SentenceIfOnlyBreach(FindingGroup finding) =>
         finding.Occurrences.DistinctBy(occurrence => occurrence.Scope).Count() == 1 ? [finding.Text] : [];
 
-    private static Occurrence OccurrenceOfLimit(ScenarioResult result, LimitResult limit) =>
+    private static Occurrence OccurrenceOfLimit(ScenarioResult result, BoundResult limit) =>
         new(StudyDetector.OfLimit(result, limit))
         {
-            Label = $"The limit {limit.TextInPercent} was "
-                + (limit.Estimate?.CensoredRuns > 0 ? "broken or its value censored" : "broken"),
+            Label = $"The limit {limit.Bound} was "
+                + (limit.UnmetEstimate?.CensoredRuns > 0 ? "broken or its value censored" : "broken"),
             Detail = DescribeBreach(result, limit),
         };
 
@@ -88,21 +90,22 @@ internal static class StudyFindings
     private static Occurrence ForWholeStudy(FindingEvidence evidence, string sentence) =>
         new(new FindingScope(), evidence) { Detail = sentence };
 
-    private static RichText DescribeBreach(ScenarioResult result, LimitResult limit)
+    private static RichText DescribeBreach(ScenarioResult result, BoundResult limit)
     {
-        string runs = Invariant($"{limit.Runs} of {Count(limit.OfRuns, "run")}");
-        if (limit.State is not LimitState.Met)
+        if (limit.RareBreach is not { } rare) return LimitText.Sentence(result, limit);
+        string runs = Invariant($"{rare.Runs} of {Count(rare.Total, "run")}");
+        if (limit.Verdict is not BoundVerdict.Met)
         {
-            string broken = limit.Estimate?.CensoredRuns > 0 ? "broken or censored" : "broken";
-            return LimitText.Sentence(result, limit) + (limit.Runs > 0 ? $" It is {broken} in {runs}." : "");
+            string broken = limit.UnmetEstimate?.CensoredRuns > 0 ? "broken or censored" : "broken";
+            return LimitText.Sentence(result, limit) + Invariant($" It is {broken} in {runs}.");
         }
 
         EndlessWaits? endlessWaits = StudyDetector.FindEndlessWaits(result, limit);
-        RichText worst = limit.WorstCensoring is CensoringKind.InPart ? "censored by a halt"
-            : "worst: " + new MetricFormatter(limit.MetricInUnitOfLimit, [limit.Worst]).Text(
-                new IntervalEstimate(limit.Worst!.Value, Statistic.Median, 1)
-                { Censoring = limit.WorstCensoring, Never = endlessWaits });
-        return $"{limit.Set} breaks {limit.TextInPercent} in {runs}"
+        RichText worst = rare.Worst.Censoring is CensoringKind.InPart ? "censored by a halt"
+            : "worst: " + new MetricFormatter(limit.Source.Quantity, [rare.Worst.Value]).Text(
+                new IntervalEstimate(rare.Worst.Value, Statistic.Median, 1)
+                { Censoring = rare.Worst.Censoring, Never = endlessWaits });
+        return $"{limit.Set} breaks {limit.Bound} in {runs}"
             + $"{MetricFormatter.Under(limit.Condition, result)} ({worst}), "
             + $"although its {(MetricCatalogue.Named(limit.Metric).CountsFailures ? "mean" : "median")} meets it.";
     }

@@ -12,7 +12,7 @@ internal sealed class UnjudgedLevels(ScenarioResult result)
         .. FindingCatalogue.DetectAll(result, isShort: true).Where(finding => finding.HasRunCounts)
             .SelectMany(finding => ProblemScopes.SplitBySet(result, finding).Occurrences,
                 (_, occurrence) => occurrence.Scope.Set),
-        .. result.Limits.Where(limit => limit.State is LimitState.Broken).Select(limit => limit.Set),
+        .. result.JudgedBounds.RuledOutSets,
     ];
 
     /// <summary>The points before the first problem of each line that cannot be judged.</summary>

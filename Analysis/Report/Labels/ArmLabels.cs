@@ -61,9 +61,7 @@ internal sealed class ArmLabels
             ReversedVerdict = problem.ReversedVerdict is { } answer ? Relabel(answer) : null,
             Bound = problem.Bound?.WithSetLabels(Relabel),
         })],
-        Bounds = [.. result.Bounds.Select(bound => bound.WithSetLabels(Relabel))],
-        Expectations =
-            [.. result.Expectations.Select(expectation => expectation with { Set = RelabelOrNull(expectation.Set) })],
+        JudgedBounds = result.JudgedBounds.WithSetLabels(Relabel),
         OverriddenConditions =
             [.. result.OverriddenConditions.Select(cancelled => cancelled with { Set = Relabel(cancelled.Set) })],
         Unchanged = result.Unchanged with
@@ -87,7 +85,6 @@ internal sealed class ArmLabels
         Contrasts = Relabel(result.Contrasts),
         DivergedRuns = result.DivergedRuns.WithSetLabels(Relabel, label => SetOf(label)!),
         Drawbacks = [.. result.Drawbacks.Select(drawback => drawback with { Contrast = Relabel(drawback.Contrast) })],
-        Limits = [.. result.Limits.Select(Relabel)],
         Estimates = Relabel(result.Estimates),
         ClientFinality = Relabel(result.ClientFinality),
         LatencyCauses = Relabel(result.LatencyCauses),
@@ -128,12 +125,6 @@ internal sealed class ArmLabels
 
     private SensitivityAnswer Relabel(SensitivityAnswer answer) =>
         answer with { Set = Relabel(answer.Set), Reference = RelabelOrNull(answer.Reference) };
-
-    private LimitResult Relabel(LimitResult limit)
-    {
-        Bound? source = limit.Source is { } written ? written with { Than = RelabelOrNull(written.Than) } : null;
-        return limit with { Set = Relabel(limit.Set), Source = source, Limit = source?.Text ?? limit.Limit };
-    }
 
     private DivergenceResult Relabel(DivergenceResult rates) =>
         rates with { Arms = [.. rates.Arms.Select(arm => arm with { Set = Relabel(arm.Set) })] };

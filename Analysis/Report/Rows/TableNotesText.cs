@@ -22,7 +22,7 @@ internal static class TableNotesText
                 ? $"A confidence interval of a median needs {Strings.Count(Median.MinRuns, "seed")}." : null,
             compared is [] ? null : PairedChange.Definition,
             .. compared.Where(row => row is { Kind: RowKind.Asked, Margin: not null }).Select(DescribeMargin),
-            result is { Limits.Count: > 0, IsArmStudy: false } ? LimitText.Rule(result) : null,
+            result is { JudgedBounds.Breaches.Count: > 0, IsArmStudy: false } ? LimitText.Rule(result) : null,
             ShortTailText.Caption(result),
             CanBeLoweredBySlowness(result) ? NetworkText.SlowerIsNoGain : null,
             result.Outcomes.All(sample => sample.AreSymptomsStored) ? null

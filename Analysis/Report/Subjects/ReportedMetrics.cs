@@ -100,7 +100,7 @@ internal static class ReportedMetrics
         if (deciding is not []) return deciding;
 
         IEnumerable<string> expected =
-            result.Expectations.Select(expectation => PeriodMetrics.WithoutPeriod(expectation.Metric));
+            result.JudgedBounds.Expectations.Select(verdicts => PeriodMetrics.WithoutPeriod(verdicts.First().Metric));
         List<string> metrics = [.. keyMetrics.Concat(expected).Except([HealthObserver.Symptoms.Name])];
         int count = Math.Max(MinMetrics, metrics.Count);
         // The conclusion then names the metric that differs most.
@@ -138,7 +138,8 @@ internal static class ReportedMetrics
     public static bool ShowsExposure(ScenarioResult result) => CountsExposure(result)
         && (result.Divergence!.Arms.All(arm => arm.Exposure is null or { IsZeroByConstruction: true }
             or { IsExposureTimesRisk: true })
-            || result.PrimaryMetrics.Concat(result.Limits.Select(limit => limit.Metric)).Select(MetricCatalogue.Named)
+            || result.PrimaryMetrics.Concat(result.JudgedBounds.Breaches.Select(limit => limit.Metric))
+                .Select(MetricCatalogue.Named)
                 .Any(metric => metric == ExposureMetrics.ExposedStarts || metric == ExposureMetrics.Risk.Metric));
 
     public static string MainMetric(ScenarioResult result) => result.RankingMetrics[0];

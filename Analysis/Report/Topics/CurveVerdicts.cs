@@ -51,7 +51,8 @@ internal sealed class CurveVerdicts(ScenarioResult result)
             DecisionOutcome.TradeOff => $"there is a trade-off between {NameSets(decision.SetsAt(SetPlace.Unbeaten))}",
             DecisionOutcome.Equivalent => $"{NameSets(decision.SetsAt(SetPlace.Unbeaten))} are equivalent in "
                 + Joined(level.Result.PrimaryMetrics.Select(name => result.LabelledMetric(name).DisplayName), "and"),
-            DecisionOutcome.NoneEligible => $"every set halts{(result.Limits is [] ? "" : " or breaks a limit")}",
+            DecisionOutcome.NoneEligible =>
+                $"every set halts{(result.JudgedBounds.Breaches is [] ? "" : " or breaks a limit")}",
             DecisionOutcome.Unranked when decision.GainsFromSlowness is [var gain, ..] =>
                 $"no set wins: {DescribeReason(new(OpenReason.SlowerNetwork, gain))}",
             DecisionOutcome.Unranked => "the sets differ, but the metric has no preferred direction",

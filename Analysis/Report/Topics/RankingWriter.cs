@@ -124,7 +124,7 @@ internal sealed class RankingWriter(ScenarioResult result, Decision decision)
     {
         if (set.Place is SetPlace.SealsIncorrectly) return "incorrect seals";
         if (set.Place is SetPlace.Halts) return set.HarmKinds.Contains(Harm.Halt) ? "halt" : "halt, fork or violation";
-        if (LimitText.LimitsOf(result, set.Set).FirstOrDefault() is not { } limit) return "limits";
+        if (result.JudgedBounds.BreachesOf(set.Set).FirstOrDefault() is not { } limit) return "limits";
         return $"limit on "
             + $"{result.LabelledMetric(limit.Metric).DisplayName}{MetricFormatter.Under(limit.Condition, result)}";
     }

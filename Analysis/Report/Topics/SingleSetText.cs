@@ -75,16 +75,17 @@ internal static class SingleSetText
     /// </summary>
     private static string? LimitConclusion(ScenarioResult result)
     {
-        LimitResult? unmet = result.Limits.FirstOrDefault(limit => limit.State is not LimitState.Met);
-        if (unmet is { State: LimitState.Broken })
-            return $"{unmet.Set} breaks the limit {unmet.Limit}"
+        BoundResult? unmet =
+            result.JudgedBounds.Breaches.FirstOrDefault(limit => limit.Verdict is not BoundVerdict.Met);
+        if (unmet is { Verdict: BoundVerdict.Missed })
+            return $"{unmet.Set} breaks the limit {unmet.PlainText}"
                 + $"{MetricFormatter.Under(unmet.Condition, result, unmet.Metric)}.";
         if (!result.HasDefaultMetric || result.Problems.Any(problem => problem.IsHalt)) return null;
         if (unmet is not null)
             return $"No verdict: {unmet.Set} is not shown to meet the limits; {LimitText.Advice(result)}.";
-        return LimitText.RarelyBroken(result, result.Sets[0]).FirstOrDefault() is { } rare
-            ? Invariant($"{rare.Set} meets the limits in typical runs, but breaks one in {rare.Runs} of {rare.OfRuns} ")
-                + $"runs{MetricFormatter.Under(rare.Condition, result)}."
+        return LimitText.RarelyBroken(result, result.Sets[0]).FirstOrDefault() is { RareBreach: { } rare } met
+            ? Invariant($"{met.Set} meets the limits in typical runs, but breaks one in {rare.Runs} of {rare.Total} ")
+                + $"runs{MetricFormatter.Under(met.Condition, result)}."
             : $"{result.Sets[0]} meets the limits.";
     }
 

@@ -27,7 +27,8 @@ internal static class StatusText
         }
 
         // None was missed, so every expectation with runs is met.
-        int met = result.Expectations.Count(expectation => expectation.Runs > 0), all = result.Expectations.Count;
+        int met = result.JudgedBounds.Expectations.Count(verdicts => verdicts.Any(verdict => verdict.Runs > 0));
+        int all = result.JudgedBounds.Expectations.Count();
         if (fails)
         {
             string although = met == 0 ? "" : $", although its expectation{(met == 1 ? " is" : "s are")} met{scope}";

@@ -68,7 +68,7 @@ internal sealed class UpgradeEvidence(ScenarioResult result, DivergenceResult ra
             + "early does not pause. Operator actions: image swaps, restarts, restores and repairs.";
         if (result.RankingMetrics is [var main, ..] && CompressionText.ExplainLowerBound(result, main) is { } why)
             yield return $"Values with ≥ are lower bounds. One reason is that {why}.";
-        if (result.RankingMetrics.Concat(result.Limits.Select(limit => limit.Metric)).Any(IsPause)
+        if (result.RankingMetrics.Concat(result.JudgedBounds.Breaches.Select(limit => limit.Metric)).Any(IsPause)
             && result.Estimates.Any(metricEstimate => IsPause(metricEstimate.Metric)
                 && metricEstimate.Estimate?.Value == 0))
         {
@@ -77,7 +77,7 @@ internal sealed class UpgradeEvidence(ScenarioResult result, DivergenceResult ra
         }
 
         foreach (RichText note in downtime.Notes()) yield return note;
-        if (result.Limits.Count > 0)
+        if (result.JudgedBounds.Breaches.Count > 0)
             yield return "A limit is met if the confidence interval is within it, and broken if it is beyond it.";
 
         static bool IsPause(string metric) => metric == WindowMetrics.ExecutionPause.Name;

@@ -18,27 +18,27 @@ internal static class StudyDetector
     /// <summary>Each limit that an endorsed set breaks in some runs, under its worst condition, and those that a
     /// scenario's only set may break. The verdict may omit such a limit, because the median meets it or the scenario
     /// asks about something else.</summary>
-    public static IEnumerable<LimitResult> FindBrokenLimits(ScenarioResult result) => result.Limits.Count == 0 ? [] :
-        ListEndorsedSets(result).SelectMany(set => result.Limits.Where(limit => limit.Set == set))
-            .Where(limit => limit.Runs > 0 || result.Sets.Count == 1)
-            .OrderByDescending(limit => limit.State)
-            .ThenByDescending(limit => (double)limit.Runs / Math.Max(1, limit.OfRuns))
-            .DistinctBy(limit => (limit.Set, limit.Limit));
+    public static IEnumerable<BoundResult> FindBrokenLimits(ScenarioResult result) =>
+        result.JudgedBounds.Breaches is [] ? [] : ListEndorsedSets(result).SelectMany(result.JudgedBounds.BreachesOf)
+            .Where(limit => limit.RareBreach is not null || result.Sets.Count == 1)
+            .OrderByDescending(limit => limit.Verdict)
+            .ThenByDescending(limit => limit.RareBreach?.Share)
+            .DistinctBy(limit => (limit.Set, limit.PlainText));
 
     /// <summary>A limit that runs break or may break. Only the worst run is selected, as an example.</summary>
-    public static Finding OfLimit(ScenarioResult result, LimitResult limit)
+    public static Finding OfLimit(ScenarioResult result, BoundResult limit)
     {
         FindingScope scope = new(limit.Set, limit.Condition == result.Conditions[0] ? null : limit.Condition);
-        FindingEvidence counts = limit.Runs > 0 ? new(limit.Runs, limit.OfRuns) : new();
-        double? worst = limit.Worst ?? limit.Estimate?.Value;
+        RareBreach? rare = limit.RareBreach;
+        FindingEvidence counts = rare is null ? new() : new(rare.Runs, rare.Total);
+        double? worst = rare?.Worst.Value ?? limit.UnmetEstimate?.Value;
         FindingEvidence evidence =
             counts with { Metric = limit.Metric, Value = worst, Cause = JsonName.Of(limit.State) };
-        return new Finding(scope, evidence)
-            .WithRuns(result, run => limit.Runs > 0 && worst is not null && run[limit.Metric] == worst);
+        return new Finding(scope, evidence).WithRuns(result, run => rare is not null && run[limit.Metric] == worst);
     }
 
     /// <summary>The waits without an end on which a limit's metric falls in the worst run; null for none.</summary>
-    public static EndlessWaits? FindEndlessWaits(ScenarioResult result, LimitResult limit) =>
+    public static EndlessWaits? FindEndlessWaits(ScenarioResult result, BoundResult limit) =>
         result.RunsOf(limit.Set, limit.Condition).Select(run => EndlessQuantiles.InRun(run, limit.Metric))
             .MaxBy(waits => waits?.Share);
 
@@ -83,8 +83,7 @@ internal static class StudyDetector
             sizes.Where(committee => committee.MeetsLimits is true).Select(committee => committee.Set),
         { Decision: { } decision } when RankingLeaders.Recommended(result, decision) is [_, ..] best =>
             best.Union(decision.Ranking.Where(set => set.IsEligible && result.HasDefaultMetric).Select(set => set.Set)),
-        _ => result.Sets
-            .Except(result.Limits.Where(limit => limit.State is LimitState.Broken).Select(limit => limit.Set)),
+        _ => result.Sets.Except(result.JudgedBounds.RuledOutSets),
     };
 
     private static IEnumerable<Finding> DetectClamping(

@@ -9,15 +9,12 @@ using static FlowSim.Analysis.Text.RichText;
 namespace FlowSim.Analysis.Text;
 
 /// <summary>Sentences and cells on whether parameter sets meet the limits.</summary>
-/// <remarks><c>result.Limits</c> omits every limit that a set meets in its estimate and in all runs. So a set without
-/// entries meets all limits, and an entry in the state <c>Met</c> means that single runs break the limit.
-/// <c>result.Bounds</c> has the met limits too.</remarks>
 internal static class LimitText
 {
     /// <summary>The note that explains when a limit counts as met or broken.</summary>
     public static string Rule(ScenarioResult result)
     {
-        bool usesMeans = result.Limits.Select(limit => MetricCatalogue.Named(limit.Metric))
+        bool usesMeans = result.JudgedBounds.Breaches.Select(limit => MetricCatalogue.Named(limit.Metric))
             .Any(metric => metric.CountsFailures || metric.IsWindowMetric);
         return "A limit is met if the median's 90% CI is within it, and broken if the CI is beyond it."
             + (usesMeans ? " Failure counts and upgrade metrics use the mean's 95% CI." : "");
@@ -48,20 +45,20 @@ internal static class LimitText
         string[] names = [.. sets.Where(set => set.Place is SetPlace.SealsIncorrectly).Select(set => set.Set)];
         if (names is not [])
             yield return $"Ruled out by significantly more incorrect seals: {Strings.Capped(names, "and")}.";
-        foreach (LimitResult limit in WorstLimits(SetPlace.LimitUnconfirmed))
+        foreach (BoundResult limit in WorstLimits(SetPlace.LimitUnconfirmed))
             yield return $"Not confirmed: {Sentence(result, limit)}";
-        foreach (LimitResult limit in WorstLimits(SetPlace.BreaksLimit))
+        foreach (BoundResult limit in WorstLimits(SetPlace.BreaksLimit))
             yield return $"Ruled out: {Sentence(result, limit)}";
 
-        IEnumerable<LimitResult> WorstLimits(SetPlace place) => sets.Where(set => set.Place == place)
-            .Select(set => LimitsOf(result, set.Set).FirstOrDefault()).OfType<LimitResult>();
+        IEnumerable<BoundResult> WorstLimits(SetPlace place) => sets.Where(set => set.Place == place)
+            .Select(set => result.JudgedBounds.BreachesOf(set.Set).FirstOrDefault()).OfType<BoundResult>();
     }
 
     /// <summary>
     /// The limits that a set meets in the median although single runs break them, the most often broken first.
     /// </summary>
-    public static IEnumerable<LimitResult> RarelyBroken(ScenarioResult result, string set) => LimitsOf(result, set)
-        .Where(limit => limit.State is LimitState.Met).OrderByDescending(limit => (double)limit.Runs / limit.OfRuns);
+    public static IEnumerable<BoundResult> RarelyBroken(ScenarioResult result, string set) =>
+        result.JudgedBounds.BreachesOf(set).Where(limit => limit.Verdict is BoundVerdict.Met);
 
     /// <summary>A metric's bounds as a clause, such as <c>epoch end error is within 1 s</c>.</summary>
     public static string DescribeBounds(string name, double? minimum, double? maximum)
@@ -82,76 +79,64 @@ internal static class LimitText
     public static string Advice(ScenarioResult result) =>
         NoVerdict.FindOpenLimit(result) is { } open ? BoundText.Remedy(open) : "add seeds, or lengthen the runs";
 
-    /// <summary>The limits that a set breaks, may break, or breaks only in some runs, in that order.</summary>
-    public static IEnumerable<LimitResult> LimitsOf(ScenarioResult result, string set) =>
-        result.Limits.Where(limit => limit.Set == set);
-
     /// <summary>
     /// Describes a limit breach: <c>400ms breaks |epoch-end-error| ≤ 1 s under slow: 3.2 s (90% CI 2.9 to 3.5).</c>
     /// </summary>
-    public static RichText Sentence(ScenarioResult result, LimitResult limit)
+    public static RichText Sentence(ScenarioResult result, BoundResult limit)
     {
+        IntervalEstimate? estimate = limit.UnmetEstimate;
         MetricFormatter format =
-            new(limit.MetricInUnitOfLimit, [limit.Estimate is { Value: 0 } zero ? zero.High : limit.Estimate?.Value]);
-        return $"{limit.Set} {(limit.State is LimitState.Broken ? "breaks" : "may break")} {limit.TextInPercent}"
+            new(limit.Source.Quantity, [estimate is { Value: 0 } ? estimate.High : estimate?.Value]);
+        return $"{limit.Set} {(limit.Verdict is BoundVerdict.Missed ? "breaks" : "may break")} {limit.Bound}"
             + $"{PeriodAndCondition(result, limit)}: " + DescribeEvidence() + ".";
 
         RichText DescribeEvidence()
         {
-            if (limit.Symptoms.Count > 0) return SymptomText.Clauses(limit.Symptoms);
-            if (limit is { State: LimitState.Broken, Estimate: null })
+            if (limit is { RareBreach: not null, Symptoms.Count: > 0 }) return SymptomText.Clauses(limit.Symptoms);
+            if (limit is { Verdict: BoundVerdict.Missed, Estimate: null })
                 return BoundText.Reason(UnknownCause.ZeroReference);
-            if (limit.Source?.Warnings is [var warning, ..]) return warning.Reason;
-            if (limit.Estimate is not { } value) return "not measured";
+            if (limit.Warnings is [var warning, ..]) return warning.Reason;
+            if (estimate is not { } value) return "not measured";
             if (format.Interval(value) is { } interval) return format.Text(value) + Say($" ({interval})");
             return format.Text(value) + (value.Censoring is CensoringKind.None ? "" : " (runs halted or ended first)");
         }
     }
 
     /// <summary>The period and the condition of a limit's value.</summary>
-    private static string PeriodAndCondition(ScenarioResult result, LimitResult limit)
-    {
-        BoundResult? byPeriod = result.Bounds.FirstOrDefault(bound =>
-            bound is { Key: BoundKey.Limits, Period: not null } && bound.Source.Limit == limit.Source?.Limit
-            && (bound.Set, bound.Condition) == (limit.Set, limit.Condition));
-        return byPeriod is null ? MetricFormatter.Under(limit.Condition, result, limit.Metric)
-            : BoundText.NamePeriod(byPeriod) + MetricFormatter.Under(limit.Condition, result);
-    }
+    private static string PeriodAndCondition(ScenarioResult result, BoundResult limit) => limit.Period is null
+        ? MetricFormatter.Under(limit.Condition, result, limit.Metric)
+        : BoundText.NamePeriod(limit) + MetricFormatter.Under(limit.Condition, result);
 
     /// <summary>Whether a set meets the limits, as cell text.</summary>
-    /// <param name="limits">The set's limit results, most severe first.</param>
+    /// <param name="limits">The set's breaches, most severe first.</param>
     /// <param name="isShort">Whether to name only the first breach.</param>
-    public static string Cell(IReadOnlyList<LimitResult> limits, bool isShort)
+    public static string Cell(IReadOnlyList<BoundResult> limits, bool isShort)
     {
         if (limits is not [var first, ..]) return "met";
-        if (first.State is LimitState.Met)
+        if (first is { Verdict: BoundVerdict.Met, RareBreach: { } rare })
         {
-            LimitResult mostBroken = limits.MaxBy(limit => (double)limit.Runs / limit.OfRuns)!;
-            return Invariant(
-                $"met in {mostBroken.OfRuns - mostBroken.Runs} of {Strings.Count(mostBroken.OfRuns, "run")}")
-                + (isShort ? "" : $": {mostBroken.TextInPercent}{NameCondition(mostBroken)}");
+            return Invariant($"met in {rare.Total - rare.Runs} of {Strings.Count(rare.Total, "run")}")
+                + (isShort ? "" : $": {first.Bound}{NameCondition(first)}");
         }
 
         RichText[] reported =
-            [.. limits.Where(limit => limit.State == first.State)
+            [.. limits.Where(limit => limit.Verdict == first.Verdict)
                 .Select(limit => NameBreach(limit) + NameCondition(limit))];
         string list = isShort && reported.Length > 1
             ? Invariant($"{reported[0]}, and {reported.Length - 1} more")
             : string.Join(", ", reported);
-        return (first.State is LimitState.Broken ? "broken: " : "not confirmed: ") + list;
+        return (first.Verdict is BoundVerdict.Missed ? "broken: " : "not confirmed: ") + list;
 
-        static RichText NameBreach(LimitResult limit)
+        static RichText NameBreach(BoundResult limit)
         {
-            if (limit.Symptoms is [var mostSevere, ..]) return mostSevere.Kind.Row().Noun;
-            MetricFormatter format = new(limit.MetricInUnitOfLimit, [limit.Estimate?.Value]);
+            if (limit is { RareBreach: not null, Symptoms: [var mostSevere, ..] }) return mostSevere.Kind.Row().Noun;
+            MetricFormatter format = new(limit.Source.Quantity, [limit.Estimate?.Value]);
             return $"{limit.Metric} {format.Cell(limit.Estimate)}";
         }
 
-        static string NameCondition(LimitResult limit) =>
+        static string NameCondition(BoundResult limit) =>
             limit.Condition is VariantComparison.BaseCase ? "" : $" under {limit.Condition}";
     }
-
-    public static string Cell(SetStanding set, bool isShort) => Cell([.. LimitResult.FindAll(set)], isShort);
 
     /// <summary>A predicate such as <c>remains, but no limit applies to it</c>, for a last remaining set that is exempt
     /// from a limit which rules out a rival. Null if every such limit applies to the set, or uses the set as its

@@ -13,8 +13,8 @@ namespace FlowSim.Scenarios.Evaluation;
 /// seed.</remarks>
 internal sealed class BoundEvaluation(ScenarioRuns scenarioRuns)
 {
-    /// <summary>Every bound in each set and condition that has runs, the expectations first.</summary>
-    public IReadOnlyList<BoundResult> All => [.. ExpectationsOverAllRuns, .. JudgeInEachCondition(JudgeLimits)];
+    public JudgedBounds All =>
+        new([.. WrittenExpectations, .. ExpectationsOverAllRuns, .. JudgeInEachCondition(JudgeLimits)], rankedSets: []);
 
     /// <summary>The messages on the expectations that the command's own runs do not meet.</summary>
     public IReadOnlyList<string> FailureMessages
@@ -28,25 +28,21 @@ internal sealed class BoundEvaluation(ScenarioRuns scenarioRuns)
         }
     }
 
-    /// <summary>Each expectation, summed over its sets and conditions.</summary>
-    public IEnumerable<ExpectationResult> Tallies
-    {
-        get
-        {
-            ILookup<int, BoundResult> verdicts = ExpectationsOverAllRuns.ToLookup(bound => bound.Entry);
-            return scenarioRuns.Scenario.Expectations.Select((bound, i) => ExpectationResult.Of(bound, verdicts[i]));
-        }
-    }
+    /// <summary>Each expectation without any run, so that one that applies to no run is still counted.</summary>
+    private IEnumerable<BoundResult> WrittenExpectations => scenarioRuns.Scenario.Expectations.Select((bound, entry) =>
+        new BoundResult(BoundKey.Expect, entry) { Check = new(bound, Set: "", Condition: "", []), IsListed = false });
 
     /// <summary>The status that a missed expectation causes. A grid exists to show which cells fail, so a miss there
     /// does not fail the command, unless the grid comes from an upgrade study.</summary>
     private ResultStatus StatusOfMiss =>
         scenarioRuns.Scenario.Grid is null || scenarioRuns.IsStudy ? ResultStatus.CheckFailed : ResultStatus.Ok;
 
-    private BoundResult[] ExpectationsOverAllRuns => field ??= JudgeInEachCondition(JudgeExpectations);
+    private BoundResult[] ExpectationsOverAllRuns =>
+        field ??= [.. JudgeInEachCondition(JudgeExpectations).OrderBy(bound => bound.Entry)];
 
     private BoundResult[] ExpectationsOverSelectedRuns =>
-        field ??= JudgeInEachCondition(variant => JudgeExpectations(variant.OnlyRequested));
+        field ??= [.. JudgeInEachCondition(variant => JudgeExpectations(variant.OnlyRequested))
+            .OrderBy(bound => bound.Entry)];
 
     /// <summary>Judges a scenario's expectations in some of its runs.</summary>
     /// <param name="runsWithReference">Given a reference set, returns the runs including that set's; null to use
@@ -85,12 +81,9 @@ internal sealed class BoundEvaluation(ScenarioRuns scenarioRuns)
         .Select(run => run.Key).Concat(variant.Violations).Select(run => run.Set).Distinct()
         .Where(set => bound.Judges(set, variant.Condition));
 
-    private BoundResult[] JudgeInEachCondition(Func<ScenarioRuns, IEnumerable<BoundResult>> judge) =>
-    [
-        .. scenarioRuns.SelectVariants(scenarioRuns.Scenario.Conditions).Prepend(scenarioRuns)
-            .SelectMany(judge, WithRequirement)
-            .OrderBy(bound => bound.Entry),
-    ];
+    private IEnumerable<BoundResult> JudgeInEachCondition(Func<ScenarioRuns, IEnumerable<BoundResult>> judge) =>
+        scenarioRuns.SelectVariants(scenarioRuns.Scenario.Conditions).Prepend(scenarioRuns)
+            .SelectMany(judge, WithRequirement);
 
     /// <summary>Adds what a run would need in order to measure a bound's metric, if it could not.</summary>
     private static BoundResult WithRequirement(ScenarioRuns variant, BoundResult bound)
@@ -110,10 +103,14 @@ internal sealed class BoundEvaluation(ScenarioRuns scenarioRuns)
     {
         if (scenarioRuns.Scenario.Limits.Count == 0) return [];
         VariantRuns runs = variant.AsComparableRuns;
+        VariantRuns baseCase = scenarioRuns.AsComparableRuns;
+        // A set of the base case that has no runs under this condition is not shown to meet its limits.
         return from entry in scenarioRuns.WrittenLimits.Index()
-               from set in SetsJudgedBy(entry.Item, runs)
+               let withRuns = SetsJudgedBy(entry.Item, runs).ToArray()
+               from set in withRuns.Union(SetsJudgedBy(entry.Item, baseCase with { Condition = runs.Condition }))
                let check = BoundJudge.ForLimits.Judge(entry.Item, set, runs)
-               select new BoundResult(BoundKey.Limits, entry.Index) { Check = check };
+               select new BoundResult(BoundKey.Limits, entry.Index)
+               { Check = check, IsListed = withRuns.Contains(set) };
     }
 
     private ResultProblem ProblemOf(BoundResult bound)

@@ -109,8 +109,8 @@ internal sealed partial record ScenarioRuns
             };
 
             bool BreaksLimit(string set) =>
-                ApplicableLimits.Any(limit => limit.AppliesUnder(ConditionName)
-                    && limit.FindBreach(set, runs) is { IsSignificant: true });
+                ApplicableLimits.Any(limit => limit.Judges(set, ConditionName)
+                    && BoundJudge.ForLimits.Judge(limit, set, runs).Verdict is BoundVerdict.Missed);
         }
     }
 

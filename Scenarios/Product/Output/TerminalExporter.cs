@@ -62,7 +62,7 @@ internal sealed class TerminalExporter(TextWriter output, int? columns) : IExpor
     {
         var problems = result.Problems.Where(problem => problem.Kind != ProblemKind.ExpectationMissed);
         result = result with { Problems = [.. problems] };
-        ComposedAnswer answer = ResultText.Of(result with { Expectations = [], Bounds = [] }, Context);
+        ComposedAnswer answer = ResultText.Of(result with { JudgedBounds = JudgedBounds.None }, Context);
         Print(result, answer);
         return answer;
     }

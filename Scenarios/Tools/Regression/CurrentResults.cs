@@ -223,7 +223,7 @@ internal sealed class CurrentResults(
     private ILookup<RunKey, WrittenBound> JudgeBounds(ScenarioRuns simulated)
     {
         List<(RunKey Run, WrittenBound Expectation)> unmet = [];
-        foreach (BoundResult bound in new BoundEvaluation(simulated).All)
+        foreach (BoundResult bound in new BoundEvaluation(simulated).All.Listed)
         {
             Scenario variant = simulated.SelectVariants([bound.Condition]).FirstOrDefault(simulated).Scenario;
             bounds.Add(new CheckedBound(variant.Name, bound));

@@ -18,7 +18,8 @@ public sealed class ShortlistTests
         Shortlist list = Shortlist.Of(limits, [Calm]);
         Assert.That(list.Sets.Select(set => (set.Set, set.MeetsAllLimits, set.IsRuledOut)),
             Is.EqualTo(new[] { ("slow", false, true), ("middle", false, false), ("fast", true, false) }));
-        Assert.That(list.Sets.SelectMany(LimitResult.FindAll).Select(limit => (limit.Set, limit.State, limit.Runs)),
+        Assert.That(JudgedBounds.Of(list, areListed: true).Breaches
+                .Select(limit => (limit.Set, limit.State, limit.RareBreach!.Runs)),
             Is.EqualTo(new[] { ("slow", LimitState.Broken, 10), ("middle", LimitState.Unconfirmed, 5) }));
     }
 
@@ -62,8 +63,9 @@ public sealed class ShortlistTests
         Shortlist list = Shortlist.Of([limit], [Storm]);
         Assert.That(list.Sets.Select(set => set.MeetsAllLimits), Has.All.True);
         Assert.That(limit.Text, Is.EqualTo("mean-view-time − that of slow ≤ -0.5 s"));
-        Breach breach = new Bound(new Limit(Metric, 0, null), "slow", []).FindBreach("fast", Storm)!;
-        Assert.That((breach.IsSignificant, breach.Figure!.Value), Is.EqualTo((true, -1.0)).Within(1e-9));
+        SetCheck check = BoundJudge.ForLimits.Judge(new Bound(new Limit(Metric, 0, null), "slow", []), "fast", Storm);
+        Assert.That((check.Verdict is BoundVerdict.Missed, check.Estimate!.Value),
+            Is.EqualTo((true, -1.0)).Within(1e-9));
     }
 
     private static VariantRuns Runs(string condition, params (string Set, double Value)[] sets) => new(condition,

@@ -80,7 +80,8 @@ public sealed class WorstPeriodTests
     {
         ScenarioResult result = OfConsensus(Stall, "duration: 5m", "seeds: 1..5",
             Expect("wait-to-finality-p99", "10s").Replace("expect", "limits"));
-        Assert.That(LimitText.Sentence(result, result.Limits.Single()).Text, Does.Contain("in the worst two minutes:"));
+        Assert.That(LimitText.Sentence(result, result.JudgedBounds.Breaches.Single()).Text,
+            Does.Contain("in the worst two minutes:"));
     }
 
     [Test]

@@ -72,22 +72,18 @@ public sealed class ExpectedSymptomsTests
     public void One_run_with_a_symptom_breaks_the_limit_and_one_without_stored_symptoms_leaves_it_open()
     {
         Measurement[] calm = Runs(Text(Committee, "duration: 30s", "seeds: 1..10"));
-        Assert.That(StateWith(calm[9]), Is.Null);
-        Assert.That(StateWith(With(calm[9], 0.3)), Is.EqualTo(LimitState.Broken));
+        Assert.That(StateWith(calm[9]), Is.EqualTo(BoundVerdict.Met));
+        Assert.That(StateWith(With(calm[9], 0.3)), Is.EqualTo(BoundVerdict.Missed));
         Measurement older = calm[9] with
         {
             Health = null,
             Values = [.. calm[9].Values.Where(value => value.Name is not "symptoms")],
         };
-        Assert.That(StateWith(older), Is.EqualTo(LimitState.Unconfirmed));
+        Assert.That(StateWith(older), Is.EqualTo(BoundVerdict.Unknown));
 
-        LimitState? StateWith(Measurement last) => new Bound(new Limit(HealthObserver.Symptoms, null, 0), null, [])
-            .FindBreach(last.Key.Set, new VariantRuns(VariantComparison.BaseCase, [.. calm[..9], last])) switch
-        {
-            null => null,
-            { IsSignificant: true } => LimitState.Broken,
-            _ => LimitState.Unconfirmed,
-        };
+        BoundVerdict StateWith(Measurement last) => BoundJudge.ForLimits.Judge(
+            new Bound(new Limit(HealthObserver.Symptoms, null, 0), null, []), last.Key.Set,
+            new VariantRuns(VariantComparison.BaseCase, [.. calm[..9], last])).Verdict;
     }
 
     [TestCase(0.0, "Met")]

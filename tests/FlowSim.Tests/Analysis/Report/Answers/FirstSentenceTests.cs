@@ -125,7 +125,7 @@ public sealed class FirstSentenceTests
     {
         ScenarioResult result = SetEvaluation.Evaluate(Judged([], Set("a", (P50, 3), (EndError, 0.1)),
             Set("b", (P50, 2), (EndError, 0.2))));
-        result = result with { Expectations = [new ExpectationResult(EndError, null, -1, 1, 20, 0)] };
+        result = WithMetExpectation(result, new Limit(MetricCatalogue.Named(EndError), -1, 1));
         Assert.That(ResultText.Of(result).Answer,
             Does.StartWith("The scenario passes: its expectation is met. Median finality latency was 3"));
         ResultProblem miss = new(ProblemKind.ExpectationMissed, 3, 10)
@@ -188,4 +188,12 @@ public sealed class FirstSentenceTests
     {
         Divergence = MadeUpRuns.Result([.. comparison.Study.Sets.Select(set => MadeUpRuns.Run([], set: set))]),
     });
+
+    /// <summary>A result whose only bound is an expectation that a run meets, and that no table shows.</summary>
+    internal static ScenarioResult WithMetExpectation(ScenarioResult result, Limit limit)
+    {
+        RunCheck run = new(new RunKey(result.Scenario, result.Sets[0], 1), null, new(Value: null), BoundVerdict.Met);
+        SetCheck check = new(new Bound(limit, null, []), result.Sets[0], "calm", [run]) { Verdict = BoundVerdict.Met };
+        return result with { JudgedBounds = new([new(BoundKey.Expect, 0) { Check = check, IsListed = false }], []) };
+    }
 }

@@ -51,9 +51,9 @@ public sealed class PrintedFigureTests
         ScenarioResult result = FindingCatalogue.EmptyResult(["halt", "other"]) with
         {
             Arms = [new StudyArm("halt", "today", "hcu")],
-            Limits = [new LimitResult("other", "calm", "halted", limit.Text, LimitState.Broken) { Source = limit }],
+            JudgedBounds = new([new(BoundKey.Limits, 0) { Check = new(limit, "other", "calm", []) }], ["other"]),
         };
-        Assert.That(new ArmLabels(result).Labelled().Limits[0].TextInPercent,
+        Assert.That(new ArmLabels(result).Labelled().JudgedBounds.Breaches[0].Bound,
             Is.EqualTo("halted − that of today ≤ 10 pp"));
     }
 

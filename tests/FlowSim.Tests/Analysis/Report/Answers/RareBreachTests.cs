@@ -57,9 +57,10 @@ public sealed class RareBreachTests
     [TestCase(5, false), TestCase(35, false), TestCase(36, true)]
     public void Runs_without_a_failure_confirm_a_failure_rate_only_if_they_are_enough(int runs, bool isMet)
     {
-        SetStanding set = Limited(Forks, 0.1, null, Runs("base", runs, _ => [(Forks, 0)])).Shortlist!.Sets.Single();
+        Shortlist list = Limited(Forks, 0.1, null, Runs("base", runs, _ => [(Forks, 0)])).Shortlist!;
+        SetStanding set = list.Sets.Single();
         Assert.That((set.MeetsAllLimits, set.IsRuledOut), Is.EqualTo((isMet, false)));
-        Assert.That(LimitResult.FindAll(set).SingleOrDefault()?.Estimate!.High,
+        Assert.That(JudgedBounds.Of(list, areListed: true).Breaches.SingleOrDefault()?.Estimate!.High,
             isMet ? Is.Null : Is.EqualTo(1 - Math.Pow(0.025, 1.0 / runs)).Within(1e-9));
     }
 

@@ -63,8 +63,10 @@ public sealed class ReadoutTests
         StudyComparison comparison =
             Judged([P50], runs) with { Shortlist = Shortlist.Of([limit], [new VariantRuns("calm", runs)]) };
         AnswerParts parts = PartsOf(comparison);
-        ScenarioResult result =
-            SetEvaluation.Evaluate(comparison) with { Bounds = [.. BoundResult.OfLimits(comparison)] };
+        ScenarioResult result = SetEvaluation.Evaluate(comparison) with
+        {
+            JudgedBounds = JudgedBounds.Of(comparison.Shortlist, areListed: true),
+        };
 
         Assert.That(parts.Answer[0], Does.StartWith("a is best among the sets that qualify"));
         Assert.That(parts.Answer[^1], Is.EqualTo("Ruled out: fast (limit on local timeouts)"));

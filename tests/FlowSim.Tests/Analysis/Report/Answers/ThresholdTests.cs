@@ -79,7 +79,7 @@ public sealed class ThresholdTests
         };
         ScenarioResult result = SetEvaluation.Evaluate(comparison) with
         {
-            Bounds = [.. BoundResult.OfLimits(comparison)],
+            JudgedBounds = JudgedBounds.Of(comparison.Shortlist, areListed: true),
             Levels = [.. written.Select(level =>
                 (level[..1], new FactorLevel("KP", level[..1], ValueOf(level)) { Number = ValueOf(level) }))],
         };

@@ -99,7 +99,8 @@ public sealed class TopicPairTests
                     Runs = [.. sample.Runs.Select(run => run with { NotStoredParts = [NotStored.LatencyBudget] })],
                 })],
         }, "by stage is not stored"),
-        [Topic.Expectations] = (result => result with { Expectations = [new("halted", null, null, 0, 2, 0)] },
+        [Topic.Expectations] = (
+            result => FirstSentenceTests.WithMetExpectation(result, new Limit(WindowMetrics.Halted, null, 0)),
             "its expectation is met"),
         [Topic.Outages] = (result => result with { SeedsWithOutage = 1 }, "had node outages"),
         [Topic.Model] = (result => result with { TimeCompression = new(900) { ExceedsRule = true } },
