@@ -97,6 +97,14 @@ function largeProposals(s) {
 }
 
 /** @param {Section} s */
+function largerOutage(s) {
+  const one = study('latency/quarter-offline');
+  const [withFlags, today] = ['shorter-limits', 'shipped'].map(set => outOf(one.symptom('off-schedule', set)));
+  s.fill`behind schedule in ${withFlags} runs, and 800 ms views did so in ${today}`;
+  s.given('23 of 94 consensus nodes offline, 600 ms');
+}
+
+/** @param {Section} s */
 function shorterViews(s) {
   const slow = study('latency/stress'), sets = ['shipped', 'proposed'];
   s.table(['Situation', 'Measure', '800 ms views', '600 ms views'], () => [
@@ -109,6 +117,7 @@ function shorterViews(s) {
     ['Every link loses 1% of its packets', 'Median [finality latency](consensus.md)',
       ...['shipped', 'views-600ms'].map(latencyWithLoss)],
   ]);
+  largerOutage(s);
   largeProposals(s);
   s.given('600 ms need 1,008,000, with 960,000', '4,000 in each', '756,000, 720,000 and 3,000');
   s.claim('Otherwise keep the 800 ms views', study('latency/peak-load').estimate(SEALED, 'shipped').bound === ''

@@ -65,6 +65,7 @@ function otherConditions(s) {
   s.claim('speed up finality under most kinds of stress',
     stress.rows('changes.csv', { metric: FINAL }).every(change => Number(change.value) < 0));
   longOutage(s);
+  lostQuorum(s);
   evenShorterViews(s);
 }
 
@@ -76,6 +77,13 @@ function longOutage(s) {
   s.fill`was slower in ${change.pairs - change.lower} of ${change.pairs} runs`;
   s.fill`and ${one.symptom('halt', 'proposed').value} of its runs ended in a halt`;
   s.given('20 consensus nodes');
+}
+
+/** @param {Section} s */
+function lostQuorum(s) {
+  const one = study('latency/outage');
+  s.fill`In ${one.seeds} runs that lost the quorum for 30 s`;
+  s.claim('no significant gain during that outage', one.change(`${FINAL}:during`, 'proposed').verdict === 'undecided');
 }
 
 function variantRows() {

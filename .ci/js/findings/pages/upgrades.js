@@ -65,7 +65,9 @@ function procedures(s) {
 function mistakes(s) {
   const late = study('procedures/absent').estimate('sealing-lost', 'drain');
   s.fill`20 min late raised the median downtime to ${whole(late)} s`;
-  s.claim('without a halt', study('procedures/absent').never('halted'));
+  const unverified = mean(study('procedures/hazards').values('emergency-seals', { set: 'auto-upgrade' }));
+  s.fill`left ${whole(unverified)} seals unverified`;
+  s.claim('without a halt', ['hazards', 'absent'].every(name => study(`procedures/${name}`).never('halted')));
   earlyNodes(s);
 }
 
