@@ -1,4 +1,4 @@
-# Do more consensus nodes slow the network down? Quoted in docs/findings/consensus.md.
+# Do more consensus nodes slow the network down? docs/findings/consensus.md quotes 94 and 200 nodes.
 format: 2
 scenarios:
   - name: nodes-50

@@ -1,4 +1,4 @@
-# How many consensus nodes may fail before the chain stops? Quoted in docs/findings/offline-nodes.md.
+# How many consensus nodes may fail before the chain stops? docs/findings/offline-nodes.md quotes 'off-31'.
 format: 2
 scenarios:
   - name: off-31

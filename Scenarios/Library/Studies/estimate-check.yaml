@@ -1,7 +1,7 @@
 # Not in flow-go: verification nodes stop at the height of an HCU (like-execution), except in 'verifiers-by-operator'.
 #
 # Twelve settings in which the estimate from the schedule is compared with 60 simulated upgrades. They were chosen before
-# any was simulated; do not change them to improve the agreement. See docs/rare-causes.md.
+# any was simulated; do not change them to improve the agreement. Result: docs/evidence.md.
 #   flowsim run Scenarios/Library/Studies/estimate-check.yaml --details
 #
 # The CIs of 60 runs reveal only large errors, so ScheduleEstimateTests also compares the estimate with closed forms.

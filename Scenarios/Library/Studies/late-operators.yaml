@@ -1,5 +1,5 @@
 # When may consensus nodes restart, and how many operators may be late? Scenarios that do not say otherwise have
-# mainnet's 94 consensus nodes. Results: docs/findings/offline-nodes.md.
+# mainnet's 94 consensus nodes. docs/findings/offline-nodes.md has the results, except those of 'all-roles'.
 format: 2
 scenarios:
   - name: phases

@@ -6,7 +6,7 @@
 #
 # Expected: at a height all execution nodes stop together, so the pause grows by the whole migration. With a protocol
 # version or a rolling upgrade, nodes migrate before activation, two of five at a time. Execution then pauses
-# only while the first two catch up, as the rollout does not wait for that. Results: docs/findings/hcu.md.
+# only while the first two catch up, as the rollout does not wait for that.
 format: 2
 scenarios:
   - name: migration

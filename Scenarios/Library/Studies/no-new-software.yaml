@@ -1,5 +1,5 @@
 # Stress tests of the settings that shorten latency without new software, on seeds that did not select them.
-# Results: docs/findings/flags.md.
+# docs/findings/flags.md has the results, except those of 'consensus-offline'.
 format: 2
 scenarios:
   - name: stress

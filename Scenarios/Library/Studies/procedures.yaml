@@ -1,4 +1,5 @@
-# Which procedure is best on today's flow-go, by share of changed chunks? See docs/findings/hcu.md.
+# Which procedure is best on today's flow-go, by share of changed chunks?
+# docs/findings/hcu.md has the results, except those of 'early-nodes' and 'orderings'.
 # Flow's guide upgrades only execution and verification nodes, and no verifier before the height. All times of operators
 # are assumptions. Without a swap delay, execution pauses for 8 s, as on mainnet with a ledger service.
 # Not in flow-go: the set max-version, whose verifiers stop like-execution.
