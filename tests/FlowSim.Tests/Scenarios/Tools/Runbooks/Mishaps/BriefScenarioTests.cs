@@ -1,0 +1,113 @@
+using System.Text.RegularExpressions;
+
+namespace FlowSim.Tests.Scenarios;
+
+/// <summary><c>brief</c> on a scenario file.</summary>
+internal sealed class BriefScenarioTests
+{
+    private const string TwoSets = "\nsets: [ { name: a }, { name: b, upgrade.rollouts.1.from: 100s, KI: 0.3 } ]";
+
+    [TestCase("duration: 1m", "", "no scenario has an 'upgrade' or 'upgrade-study'")]
+    [TestCase(TriedPlan.Hcu + TwoSets, "", "choose one with --set: a, b")]
+    [TestCase(TriedPlan.Hcu, "--window 5m", "--window plans the upgrade of a node list")]
+    [TestCase(TriedPlan.Hcu, "--protocol-version 3", "the plan activates nothing at a view")]
+    public void A_file_without_one_plan_is_refused_before_anything_is_written(string keys, string options, string why)
+    {
+        using TriedPlan plan = new(keys);
+        (int code, string output) = plan.Brief(options.Split(' ', StringSplitOptions.RemoveEmptyEntries));
+        Assert.That(code, Is.EqualTo(ExitCode.InvalidInput));
+        Assert.That(output, Does.Contain(why));
+        Assert.That(plan.Files.PathOf("results"), Does.Not.Exist);
+    }
+
+    [Test]
+    public void A_set_keeps_its_own_values()
+    {
+        using TriedPlan plan = new(TriedPlan.Hcu + TwoSets);
+        Assert.That((plan.Extract("a").Start.TotalSeconds, plan.Extract("b").Start.TotalSeconds), Is.EqualTo((160, 100)));
+    }
+
+    [Test]
+    public void Every_strategy_of_a_study_is_a_plan_whose_mishaps_can_be_planned(
+        [Values("hcu", "protocol-version", "rolling", "spork", "beacon-flag", "compiled-height", "compiled-time",
+            "component-versions", "when-ready")] string strategy)
+    {
+        using TriedPlan study = new($"upgrade-study: {{ strategies: [{strategy}], rollout: {{ staged: 1m }} }}");
+        TestedPlan plan = study.Extract();
+        MishapFile file = new(study.Files.PathOf("mishaps.yaml"), "");
+        PlanMishap[] mishaps = [.. new MishapCatalogue(plan, new MishapEdits(plan, file, ownRuns: [])).All];
+        Assert.That(mishaps.Select(mishap => mishap.Name), Is.SupersetOf((string[])["execution-never", "bug"]));
+        foreach (PlanMishap mishap in mishaps)
+        {
+            YamlMapping[] conditions = [.. ((YamlMapping[])[mishap.Sizes[^1].Keys, mishap.Remedy]).OfType<YamlMapping>()
+                .Select((keys, index) => keys.With("name", $"c{index}"))];
+            Assert.DoesNotThrow(() => Plan.Of(file.Parse(mishap.Scenario.With("conditions", conditions))), mishap.Name);
+        }
+    }
+
+    [TestCase("releases: [ { image: new, at: 0s } ]", "", "halt in 1 run")]
+    [TestCase("freeze-period: 100", "freeze-period: 500", "no activation")]
+    public void A_plan_that_fails_by_itself_gets_no_mishaps(string step, string instead, string harm)
+    {
+        using TriedPlan plan = new(TriedPlan.Hcu.Replace(step, instead));
+        (int code, string output) = plan.Brief();
+        Assert.That(code, Is.EqualTo(ExitCode.Ok));
+        Assert.That(output, Does.Contain("Do not begin").And.Contain(harm).And.Not.Contain(MishapRows.Headings[0]));
+    }
+
+    [Test, Long]
+    public void It_finds_the_flaws_of_a_staged_hcu_and_other_commands_repeat_them()
+    {
+        using TriedPlan plan = new(TriedPlan.StagedHcu);
+        (int code, string output) = plan.Brief();
+        Assert.That(code, Is.EqualTo(ExitCode.Ok), output);
+        Assert.That(output, Does.Not.Contain("Not tried").And.Not.Contain("No remedy"));
+        Assert.That(RowsOf(plan.Files.PathOf("results/s-mishaps/brief.md")), Is.SupersetOf((string[])
+        [
+            "Execution nodes restart on the staged image: 1 of 3", "Execution nodes are 10 min late: 1 of 3",
+            "Execution nodes never upgrade: 1 of 3", "Execution nodes return to the old version: no",
+            "Governance cancels shortly before the height: 107 blocks", "Execution pauses for longer: 7.5 min",
+        ]));
+
+        string[] records = Directory.GetFiles(plan.Files.PathOf("results/records"), "*", SearchOption.AllDirectories);
+        Assert.That(FromTitle(plan.Brief().Output), Is.EqualTo(FromTitle(output)));
+        Assert.That(Directory.GetFiles(plan.Files.PathOf("results/records"), "*", SearchOption.AllDirectories),
+            Is.EquivalentTo(records));
+        Assert.That(plan.Call("run", "results/s-mishaps.yaml", "--scenario", "rollback@once", "--workers", "1").Output,
+            Does.Contain("halted").And.Contain("0 runs simulated"));
+
+        static string FromTitle(string text) => text[text.IndexOf("Upgrade of", StringComparison.Ordinal)..];
+    }
+
+    /// <summary>The sizes are those of the hand-written conditions in docs/findings/december-2026.md. The usual size
+    /// checks that the catalogue has those conditions, and the full size runs them.</summary>
+    [Test, Long]
+    public void It_finds_the_five_flaws_of_the_December_plan()
+    {
+        string path = Path.Combine(SchemaTests.Repository(), "Scenarios", "Library", "december-2026.yaml");
+        using Written folder = new();
+        ScenarioFile file = ShippedFile.Load(path);
+        MishapFile mishaps = new(folder.PathOf("mishaps.yaml"), "");
+        TestedPlan plan = PlanChoice.Extract(file, Plan.Of(file)[0], mishaps);
+        var catalogue = new MishapCatalogue(plan, new MishapEdits(plan, mishaps, ownRuns: [])).All
+            .ToDictionary(mishap => mishap.Name, mishap => mishap.FirstTries.Select(size => mishap.Sizes[size].Name));
+        Assert.That(catalogue["cancellation"], Is.EqualTo((string[])["at-26m", "at-27m"]));
+        Assert.That(catalogue["longer-pause"], Is.EqualTo((string[])["for-420s", "for-450s"]));
+        Assert.That(catalogue.Keys, Is.SupersetOf((string[])["early-restart", "execution-never", "rollback"]));
+        if (!Sizes.AreFull) return;
+
+        CommandLine.Run(["brief", path, "--out", folder.PathOf("results")], TextWriter.Null, TextWriter.Null);
+        string page = folder.PathOf("results/december-2026-mishaps/brief.md");
+        Assert.That(RowsOf(page), Is.SupersetOf((string[])
+        [
+            "Execution nodes restart on the staged image: 1 of 4", "Execution nodes are 10 min late: 2 of 4",
+            "Execution nodes return to the old version: no",
+            "Governance cancels shortly before the height: 1,050 blocks", "Execution pauses for longer: 7 min",
+        ]));
+        Assert.That(Regex.Count(File.ReadAllText(page), @"\S+"), Is.AtMost(1_500));
+    }
+
+    /// <summary>Each row of a runbook's table, as the mishap and what the plan bears.</summary>
+    private static IEnumerable<string> RowsOf(string page) => File.ReadLines(page).Where(line => line.StartsWith("| "))
+        .Select(line => string.Join(": ", line.Split('|', StringSplitOptions.TrimEntries)[1..3]));
+}
