@@ -15,7 +15,7 @@ internal sealed class BriefScenarioTests
     {
         using TriedPlan plan = new(keys);
         (int code, string output) = plan.Brief(options.Split(' ', StringSplitOptions.RemoveEmptyEntries));
-        Assert.That(code, Is.EqualTo(ExitCode.InvalidInput));
+        Assert.That(code, Is.EqualTo(ExitCode.BadInput));
         Assert.That(output, Does.Contain(why));
         Assert.That(plan.Files.PathOf("results"), Does.Not.Exist);
     }
