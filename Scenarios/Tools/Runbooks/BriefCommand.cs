@@ -116,7 +116,10 @@ internal sealed class BriefCommand(
         if (result.Fails) return result;
 
         TestedPlan searched = ScaledFleet.Scale(result.Plan, mishaps);
-        MishapCatalogue catalogue = new(searched, new MishapEdits(searched, mishaps, result.OwnRuns));
+        MishapCatalogue catalogue = new(searched, new MishapEdits(searched, mishaps, result.OwnRuns))
+        {
+            RealPlan = result.Plan,
+        };
         int seeds = result.Request?.Seeds ?? options.Selection.Seeds ?? DefaultSeeds;
         return new MishapSearch(searched, mishaps, runs, seeds).Run(catalogue.All) is { } trials
             ? result with { Searched = searched, Mishaps = trials, MishapFile = mishaps.Location }

@@ -23,8 +23,8 @@ internal sealed class LateNodes(RunbookRequest request)
             Role[] notReady = [.. roles.Where(role => ExcessNodes(role) > 0 || ExcessWeight(role) > 0)];
             if (notReady.Length > 0) return $"No. First upgrade {Words.List([.. notReady.Select(DescribeShortfall)])}.";
             return roles.Any(role => OutdatedNodes(role).Length > 0)
-                ? "Yes, if no other node is offline. Outdated nodes stop at that view, and the network stays live."
-                : "Yes. All nodes are upgraded.";
+                ? "Yes, after the last checks, if no other node is offline. Outdated nodes stop at that view."
+                : "Yes, after the last checks. All nodes are upgraded.";
         }
     }
 

@@ -11,10 +11,12 @@ internal class NodeByNode(string name = "rolling") : StrategyRunbook(name)
     /// <summary>Without a soak, time compression counts the window as this many waves.</summary>
     private const int WavesWithoutSoak = 4;
 
-    public static readonly SimDuration SlowDowntime = SimDuration.FromSeconds(600);
+    private static readonly SimDuration SlowDowntime = SimDuration.FromSeconds(600);
 
     /// <summary>The other roles get this much of the window, even if the execution nodes need less.</summary>
     private static readonly SimDuration MinTimeForOtherRoles = SimDuration.FromSeconds(3_600);
+
+    public static string SlowCondition => $"If a restart takes {Words.Time(SlowDowntime)}";
 
     public override SimDuration OpenFor(RunbookRequest request) =>
         SimDuration.Max(request.Window, PlanFor(request).End);
@@ -63,11 +65,7 @@ internal class NodeByNode(string name = "rolling") : StrategyRunbook(name)
     public override IReadOnlyList<RunbookScenario> Scenarios(RunbookRequest request) =>
     [
         RolloutScenario(request, RestartTimes.DefaultDowntime),
-        RolloutScenario(request, SlowDowntime) with
-        {
-            Name = "slow-starts",
-            Condition = $"If a restart takes {Words.Time(SlowDowntime)}",
-        },
+        RolloutScenario(request, SlowDowntime) with { Name = "slow-starts", Condition = SlowCondition },
     ];
 
     /// <summary>The scenario of the whole schedule, with the given median downtime.</summary>

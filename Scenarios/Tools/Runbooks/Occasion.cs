@@ -27,6 +27,10 @@ internal sealed record Occasion(EpochLengths ProfileLengths)
 
     /// <summary>The real chain's epoch lengths: the snapshot's, or else the profile's.</summary>
     public EpochLengths ChainLengths => Epoch?.Lengths ?? ProfileLengths;
+
+    /// <summary>How far ahead governance sets a view. Nodes ignore one within the safety threshold, so this stays 50%
+    /// beyond it.</summary>
+    public ulong LeadViews => ChainLengths.SafetyThreshold * 3 / 2;
 }
 
 /// <summary>Formats times for operators: as clock times if the date is known, otherwise relative to a reference time.

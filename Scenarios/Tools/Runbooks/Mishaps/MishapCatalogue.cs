@@ -23,6 +23,9 @@ internal sealed class MishapCatalogue(TestedPlan plan, MishapEdits edits)
 
     private readonly NodeSpec[] executors = plan.Run.Spec.Pipeline is null ? [] : plan.FindUpgrading(Role.Execution);
 
+    /// <summary>The plan with all its nodes, if the tested one is scaled down. Advice counts these.</summary>
+    public TestedPlan RealPlan { get => field ?? plan; init; }
+
     public IEnumerable<PlanMishap> All =>
     [
         .. EarlyRestart(), .. NodesFormat.Roles.SelectMany(entry => NeverUpgraded(entry.Role)), .. MissedActivation(),
@@ -70,7 +73,7 @@ internal sealed class MishapCatalogue(TestedPlan plan, MishapEdits edits)
             FirstTries = plan.ChangesNetworking ? [(nodes.Length - 1) / 2] : [],
             DependsOnShare = role is Role.Execution or Role.Verification && plan.RequiresApprovals,
             Counts = damage => damage.Kind is not DamageKind.StuckNodes,
-            Advice = borne => $"First have {Words.Count(nodes.Length - borne, $"{name} node")} ready.",
+            Advice = borne => $"First have {Words.Count(CountNeeded(borne), $"{name} node")} ready.",
             Obstacle = plan.Upgrade.Late is null ? null : "the plan has its own 'late'",
         };
         yield return never with
@@ -85,6 +88,13 @@ internal sealed class MishapCatalogue(TestedPlan plan, MishapEdits edits)
                 DependsOnShare = false,
             },
         };
+
+        // Three verifiers can hold up a chunk however many there are. The other roles fail by a share.
+        int CountNeeded(int borne)
+        {
+            int real = RealPlan.FindUpgrading(role).Length;
+            return real - (role is Role.Verification ? borne : borne * real / nodes.Length);
+        }
     }
 
     private IEnumerable<PlanMishap> MissedActivation()
@@ -124,7 +134,8 @@ internal sealed class MishapCatalogue(TestedPlan plan, MishapEdits edits)
         new(name, title, edits.Scenario, MishapSize.Once(condition))
         {
             DependsOnShare = true,
-            Advice = _ => $"Start such a node on {right.Version}.",
+            Advice = _ => $"Start it on {right.Version}"
+                + (plan.SwapsAtHeight && right == plan.Old ? ", up to the height." : "."),
             Remedy = remedy,
         };
 
@@ -175,7 +186,7 @@ internal sealed class MishapCatalogue(TestedPlan plan, MishapEdits edits)
         {
             // The nodes restart together, and use the old rules on purpose.
             Counts = damage => damage.Kind is DamageKind.Halt or DamageKind.UnfinishedUpgrade,
-            Advice = _ => $"Have the old code ready as {plan.Release.Version}.",
+            Advice = _ => $"Build the old code apart, reporting {plan.Release.Version}.",
             Remedy = ReturnTo("old-code", [relabelled]),
         };
 

@@ -23,7 +23,7 @@ internal static class BriefSheet
             .. result.Fails ? [] : (SheetPart[])[MishapPart(result)],
             new("What else must the coordinator know?", "") { Points = [.. BriefText.Warnings(result)] },
             new("How to prepare?", "") { Steps = preparation },
-            new("How to upgrade?", PreparationSteps.AfterRestart)
+            new("How to upgrade?", result.Plan.Upgrade.Strategy.Spork is null ? PreparationSteps.AfterRestart : "")
             {
                 Steps = new UpgradeSteps(result.Plan, result.Occasion).List(firstNumber: preparation.Length + 1),
             },
@@ -54,6 +54,7 @@ internal static class BriefSheet
         yield return ("If something goes wrong, call", occasion.Contact ?? Blank);
         if (result.Plan.Height is not null)
             yield return ("Upgrade height", occasion.Height?.ToString(CultureInfo.InvariantCulture) ?? Blank);
+        yield return ("All consensus nodes require approvals", result.Plan.RequiresApprovals ? "yes" : "no");
         if (occasion.Snapshot is { } snapshot) yield return ("In the snapshot", snapshot.Summary);
     }
 }

@@ -14,15 +14,17 @@ internal static class BriefText
 
     public static bool IsDowngrade(TestedPlan plan) => plan.Release.Version?.CompareTo(plan.Old.Version) < 0;
 
-    /// <summary>The plan's own harms, or why it was not simulated.</summary>
+    /// <summary>Any conflicts with the snapshot, and the plan's own harms.</summary>
     public static IEnumerable<string> Opening(BriefResult result)
     {
         if (result.IsBlocked) return result.Conflicts.Select(conflict => conflict.Text);
-        string own = DescribeHarms("As planned", result.OwnRuns, result.Plan);
-        if (result.Fails) return ["Do not begin: the plan fails without any mishap, so none was tried.", own];
-        return result.SlowRuns.Count == 0 ? [own]
-            : [own, DescribeHarms($"If a restart takes {Words.Time(NodeByNode.SlowDowntime)}", result.SlowRuns,
-                result.Plan)];
+        List<string> lines = [.. result.Conflicts.Select(conflict => conflict.Text)];
+        if (lines.Count > 0) lines.Add("The runs leave out what the snapshot has scheduled.");
+        if (result.Fails) lines.Add("Do not begin: the plan fails without any mishap, so none was tried.");
+        lines.Add(DescribeHarms("As planned", result.OwnRuns, result.Plan));
+        if (result.SlowRuns.Count > 0)
+            lines.Add(DescribeHarms(NodeByNode.SlowCondition, result.SlowRuns, result.Plan));
+        return lines;
     }
 
     /// <summary>What follows the table's rows.</summary>
@@ -35,13 +37,10 @@ internal static class BriefText
         return others.Append(("Scaled down", $"The mishaps ran on {Words.List([.. counts])} nodes."));
     }
 
-    /// <summary>The deadlines, the DKG, the conflicts, and the warnings on the nodes.</summary>
+    /// <summary>The deadlines, the DKG, and the warnings on the nodes.</summary>
     public static IEnumerable<(string Name, string Text)> Warnings(BriefResult result) =>
     [
         .. PlanWarnings.FindAll(result),
-        .. result.Conflicts.Select(conflict => ("Conflict", conflict.Reason)),
-        .. result.Conflicts.Count > 0 ? [("Note", "The runs leave out what the snapshot has scheduled.")]
-            : ((string, string)[])[],
         .. (result.Occasion.Epoch?.Notes ?? []).Select(note => ("Note", note)),
         .. result.Request is { } request ? FleetNotes.FindAll(request) : [],
     ];

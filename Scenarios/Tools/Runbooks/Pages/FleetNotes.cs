@@ -43,7 +43,13 @@ internal static class FleetNotes
     private static IEnumerable<(string, string)> OfVersions(RunbookRequest request)
     {
         (Inventory inventory, FleetSchedule plan) = (request.Inventory, request.Plan);
-        if (plan.IsDowngrade) yield break;
+        if (plan.IsDowngrade)
+        {
+            if (plan.StepWithTurns is not null)
+                yield return ("No soak", $"While two execution nodes run {plan.PreviousVersion}, its bug can halt sealing.");
+            yield break;
+        }
+
         NodeSpec[] ahead = [.. inventory.Nodes.Except(inventory.OlderNodes)];
         NodeSpec[] executors = [.. ahead.Where(node => node.Role is Role.Execution)];
         if (plan.NodesIn(StepKind.Revert).ToArray() is [_, ..] early)
@@ -56,6 +62,9 @@ internal static class FleetNotes
             yield return ("Already upgraded", $"Begin only after a full soak, and HEALTHY, on {Named(executors)}.");
         }
 
+        if (request is { Strategy: ByHeight, RequiresApprovals: true } && ahead.Except(plan.NodesIn(StepKind.Revert))
+            .Where(node => node.Role is Role.Verification).ToArray() is [_, ..] verifiers)
+            yield return ("Early verifiers", $"Upgrade none early besides {Named(verifiers)}: three can halt sealing.");
         if (request.Strategy is AfterHeight)
             yield return ("Height", "It is taken to have passed, as no execution or verification node is older.");
         if (plan.KeptNewer.Select(entry => entry.Node).ToArray() is [_, ..] newer)

@@ -25,8 +25,8 @@ internal static class PlanWarnings
         foreach ((string name, int count) in
             result.Plan.FindUpgrading(Role.Execution).CountBy(node => node.Operator).Where(one => one.Value > 1))
         {
-            yield return ("One operator", Invariant($"{name} runs {count} of the {executors} execution nodes, so one ")
-                + "mistake can reach them all.");
+            yield return ("One operator", Invariant($"{name} runs {count} of the {executors} execution nodes. Two on ")
+                + "the wrong version can halt the network.");
         }
     }
 
@@ -36,8 +36,8 @@ internal static class PlanWarnings
             return "The spork can be called off until a node starts from the new root, if operators copied their data.";
         if (plan.View is not null)
         {
-            return "An activation cannot be cancelled. Governance can postpone it with a later view, which must be "
-                + "sealed before the first is reached.";
+            return "An activation cannot be cancelled. Governance can postpone it with a later view, at least "
+                + Invariant($"{occasion.LeadViews:N0} views ahead, which must be sealed before the first is reached.");
         }
 
         if (plan.Boundary is null) return null;
@@ -47,7 +47,7 @@ internal static class PlanWarnings
         var lead = SimDuration.FromSeconds((long)occasion.ChainLengths.SecondsOf(blocks));
         string time = occasion is { At: null, Height: null } ? Words.Time(lead)
             : UpgradeSteps.ClockOf(plan, occasion).Phrase(SimDuration.Zero - lead);
-        return $"Cancel or move the upgrade by {height} ({time})."
+        return $"Governance can cancel until {height} ({time}), but not in a stall."
             + (plan.FreezePeriod == Contracts.ContractsSpec.DefaultFreezePeriod ? "" : Invariant(
                 $" The plan's freeze period is not mainnet's {Contracts.ContractsSpec.DefaultFreezePeriod:N0} blocks."));
     }
@@ -59,7 +59,12 @@ internal static class PlanWarnings
         string effect = restarts is null ? "A repair in it can cause epoch fallback mode."
             : Invariant($"If {100 * lengths.FatalShareWithoutKeys:0}% of the consensus nodes restart in it, epoch ")
                 + "fallback mode follows.";
-        if (result.Occasion is not { At: { } at, Epoch: { } epoch }) return $"{effect} --epoch-ends checks the date.";
+        if (result.Occasion is not { At: { } at, Epoch: { } epoch })
+        {
+            return $"Avoid it, from {Words.Time(lengths.SecondsOf(lengths.Views - lengths.StakingViews))} before the "
+                + $"epoch ends until the phase is 'committed'. {effect} --epoch-ends checks the date.";
+        }
+
         if (epoch.IsFallback)
             return "None runs in epoch fallback mode. Recover before or after the upgrade, as recovery needs sealing.";
 

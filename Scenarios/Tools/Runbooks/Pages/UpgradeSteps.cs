@@ -68,13 +68,14 @@ internal sealed class UpgradeSteps(TestedPlan plan, Occasion occasion)
         if (!rollout.Restarts)
         {
             return new("Stage", text.Operators, $"{when}, put {version} on the disks of {text.Nodes}.", Command: null,
-                "No node restarts.", "Call: that node now runs the staged image.");
+                "No node restarts. A crash or reboot would start that image.", "Call: that node now runs the staged image.");
         }
 
         bool isScripted = rollout is { NotBefore: not null, Waves.Count: < 2, Pace: Pace.Window window }
             && window.Length <= LongestScriptedWindow && plan.SwapsAtHeight
             && plan.NodesIn(rollout.Nodes).All(node => node.Role is Role.Verification);
-        return new("Restart", text.Operators, $"{when}, restart {text.Nodes} with {version}.{text.Pacing}",
+        return new("Restart", text.Operators, $"{when}, restart {text.Nodes} with {version}.{text.Pacing}"
+                + (isScripted ? " Start this script before the deadline for cancelling." : ""),
             isScripted ? NodeScripts.WatchCommand($"finalized {RealHeight(rollout.NotBefore!.Value.Value)} && RESTART")
                 : null,
             text.Check, rollout.IsGated ? $"Stop all restarts. {PreparationSteps.SeeStall}" : "Call.");
@@ -85,8 +86,15 @@ internal sealed class UpgradeSteps(TestedPlan plan, Occasion occasion)
         Rollout rollout = plan.Upgrade.Rollouts[index];
         string own = rollout.NotBefore is { Value: var height } && plan.Height is not null
             ? $"once block {RealHeight(height)} is finalized" : When(plan.StartOf(index));
-        if (rollout.AwaitedFrom(index) is not { } awaited) return Capitalized(own);
-        string after = Invariant($"Once step {numberOf(awaited)} has ended");
+
+        // A node that runs the release too early can diverge on any block, so its planned time is only a deadline.
+        bool isRevert = plan.SwapsAtHeight && rollout.Image != plan.ReleaseIndex && plan.StartOf(index) < plan.Activation
+            && rollout.Nodes.Members.ToArray().All(node =>
+                plan.Upgrade.InitialImageOf(node).Version?.CompareTo(plan.Release.Version) >= 0);
+        if (rollout.AwaitedFrom(index) is not { } awaited)
+            return isRevert ? $"Now, and at the latest {own}" : Capitalized(own);
+        string after = Invariant($"Once the coordinator says that step {numberOf(awaited)} has ended");
+        if (isRevert) return $"{after}, and at the latest {own}";
         return plan.StartOf(index) > plan.StartOf(awaited) ? $"{after}, and at the earliest {own}" : after;
     }
 
@@ -108,15 +116,18 @@ internal sealed class UpgradeSteps(TestedPlan plan, Occasion occasion)
                     + $"{RealHeight(boundary.Height.Value)} on.", Command: null,
                 "Execution nodes log 'New version beacon found', with that block as stop_height.",
                 "Upgrade no node, and move the upgrade."),
-            new("Decide", Actor.Coordinator, "Run this before the deadline for cancelling.",
+            new("Decide", Actor.Coordinator, "Run this shortly before the deadline for cancelling."
+                    + (plan.RequiresApprovals
+                        ? " Repeat it until the height, and name a consensus operator who stands by." : ""),
                 NodeScripts.WatchCommand("lag 25"), "At most 25 unsealed blocks, and all operators are ready.",
                 SeeSlips),
         ];
     }
 
     private SheetStep SetStop(ulong height) => new("Set the stop", Actor.Execution,
-        "Turn automatic upgrades off, and send this before the boundary is set. A restart erases the stop, so send it "
-            + "again after each, and 10 min before the height. The log's 'Cannot change stop boundary' confirms it.",
+        "Send this, and report it, as governance waits for that. A restart erases the stop. Unless the upgrade was "
+            + "moved or cancelled, send it again after each restart, and 10 min before the height. The log's 'Cannot "
+            + "change stop boundary' confirms it.",
         NodeScripts.StopAtCommand(RealHeight(height)), "'ok'.",
         $"Send it with {RealHeight(height - 1)}, and at once with {RealHeight(height)}. Call unless both answer 'ok'.");
 
@@ -124,9 +135,9 @@ internal sealed class UpgradeSteps(TestedPlan plan, Occasion occasion)
     {
         string version = occasion.ProtocolVersion?.ToString(CultureInfo.InvariantCulture) ?? BriefSheet.Blank;
 
-        // Nodes ignore a view within the safety threshold, so stay 50% beyond it.
-        ulong lead = occasion.ChainLengths.SafetyThreshold * 3 / 2;
-        string when = act.AwaitsRollouts ? "Once all restarts have ended, and every node passes its check again"
+        ulong lead = occasion.LeadViews;
+        string when = act.AwaitsRollouts
+            ? "Only if no restart was stopped, every soak is over, and every node passes its check again"
             : Capitalized(When(act.Time));
         return
         [
@@ -157,8 +168,8 @@ internal sealed class UpgradeSteps(TestedPlan plan, Occasion occasion)
             { Drain: { } drain } => Drain(drain),
             _ when plan.SwapsAtHeight =>
             [
-                new("Upgrade at the height", Actor.Execution, "Wait until the node exits at the height, and then start "
-                        + $"{plan.Release.Version}. Never restart by the clock.", Command: null,
+                new("Upgrade at the height", Actor.Execution, $"Have a script start {plan.Release.Version} once the node "
+                        + "exits at the height. Never restart by the clock.", Command: null,
                     "HEALTHY, once two execution nodes have loaded their state.", PreparationSteps.SeeStall),
             ],
             _ =>
@@ -180,10 +191,12 @@ internal sealed class UpgradeSteps(TestedPlan plan, Occasion occasion)
                 NodeScripts.WatchCommand($"sealed {lastOld} && RESTART"),
                 $"The node restarts within {Words.Time(drain.Window)} after that seal. Report it.",
                 "Call. Never restart by the clock."),
-            new("Give the signal", Actor.Coordinator, "Tell the execution operators to upgrade.", Command: null,
-                "All old verification nodes were down before.", SeeSlips),
+            new("Give the signal", Actor.Coordinator,
+                "Once all old verification nodes are reported down, tell the execution operators to upgrade.",
+                Command: null, $"That is within {Words.Time(drain.Window + drain.Grace)} after that seal.", SeeSlips),
             new("Upgrade on the signal", Actor.Execution,
-                "Keep the node up until the signal: one earlier node can halt sealing. Then run this.",
+                "Keep the node up until the signal: one earlier node can halt sealing. If it exits before that, start "
+                    + $"only {plan.Old.Version}, with --pause-execution. On the signal, run this without that flag.",
                 NodeScripts.WatchCommand($"executed {lastOld} && RESTART"),
                 "HEALTHY, once two execution nodes have loaded their state.", PreparationSteps.SeeStall),
         ];
