@@ -138,7 +138,7 @@ internal sealed class BriefCommand(
         if (result.Example is var (file, run))
             output.Write($"Next: {CommandHint.CommandForRun("explain", options with { File = file }, run)}\n");
         output.Write($"Runbook: {page} (as Markdown: {RunbookPage}.md)"
-            + (result.IsBlocked ? "\n" : $"; send {Words.List(enclosed)} with it\n"));
+            + (result.HasSteps ? $"; send {Words.List(enclosed)} with it\n" : "\n"));
         return runs.Code;
     }
 }

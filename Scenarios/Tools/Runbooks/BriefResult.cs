@@ -30,6 +30,9 @@ internal sealed record BriefResult(TestedPlan Plan, Occasion Occasion, IReadOnly
     /// <summary>Whether a run of the plan itself halts, seals an incorrect result or never activates.</summary>
     public bool Fails => FailedRun is not null;
 
+    /// <summary>Whether operators get the plan's steps.</summary>
+    public bool HasSteps => !IsBlocked && !Fails;
+
     /// <summary>The run that is most worth explaining, with its file; null for none.</summary>
     public (string File, RunKey Run)? Example
     {

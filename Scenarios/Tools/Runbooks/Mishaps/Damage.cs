@@ -48,6 +48,9 @@ internal sealed record Damage(DamageKind Kind, string Noun, double Size = 0, dou
     /// <summary>Whether it is a stall that the run's end cut short.</summary>
     public bool IsOpen { get; private init; }
 
+    /// <summary>The cause of a halt; null for other harms, and if none is stored.</summary>
+    public StallCause? Cause { get; private init; }
+
     public string Text => Kind is DamageKind.Stall ? $"{(IsOpen ? "over " : "")}{Words.Time(Size)} {Noun}" : Noun;
 
     /// <summary>A run's harms, the gravest first. They include planned pauses and short stalls.</summary>
@@ -71,7 +74,7 @@ internal sealed record Damage(DamageKind Kind, string Noun, double Size = 0, dou
     {
         SymptomKind.Fork => new(DamageKind.Fork, "fork"),
         SymptomKind.IncorrectSeal => new(DamageKind.IncorrectSeal, "incorrect seal"),
-        SymptomKind.Halt => new(DamageKind.Halt, "halt"),
+        SymptomKind.Halt => new(DamageKind.Halt, "halt") { Cause = symptom.Cause?.Cause },
         SymptomKind.EpochFallback => new(DamageKind.EpochFallback, "epoch fallback mode"),
         SymptomKind.UnverifiedSeals => new(DamageKind.UnverifiedSeals, "unverified seals"),
         SymptomKind.FailedScripts => new(DamageKind.FailedScripts, "failed scripts"),
@@ -107,7 +110,7 @@ internal sealed record Damage(DamageKind Kind, string Noun, double Size = 0, dou
     {
         int diverged = run.Starts.Where(start => start is { HasDiverged: true, Role: Role.Execution })
             .DistinctBy(start => start.Node).Count();
-        if (diverged > 0) yield return new(DamageKind.Divergence, "divergence", diverged, Margin: 1);
+        if (diverged > 0) yield return new(DamageKind.Divergence, "diverged nodes", diverged, Margin: 1);
         if (plan.MissesActivation(run)) yield return new(DamageKind.UnfinishedUpgrade, "no activation");
         else if (WasStopped(run)) yield return new(DamageKind.UnfinishedUpgrade, "stopped rollout");
     }

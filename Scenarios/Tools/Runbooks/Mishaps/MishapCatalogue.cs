@@ -166,7 +166,8 @@ internal sealed class MishapCatalogue(TestedPlan plan, MishapEdits edits)
             // A rare bug can pass a soak that stops a frequent one.
             FirstTries = [.. Enumerable.Range(0, BugShares.Length)],
             IsRandom = true,
-            Advice = _ => "First replay sealed blocks with it.",
+            Struck = run => run.Starts.Any(start => start.HasDiverged),
+            Advice = _ => "First replay sealed blocks.",
         };
 
         YamlMapping WithBug(string share) => edits.ChangeRelease(image => image.With("bugs",
@@ -186,7 +187,7 @@ internal sealed class MishapCatalogue(TestedPlan plan, MishapEdits edits)
         {
             // The nodes restart together, and use the old rules on purpose.
             Counts = damage => damage.Kind is DamageKind.Halt or DamageKind.UnfinishedUpgrade,
-            Advice = _ => $"Build the old code apart, reporting {plan.Release.Version}.",
+            Advice = _ => $"Old code as {plan.Release.Version} resumes the old rules.",
             Remedy = ReturnTo("old-code", [relabelled]),
         };
 
@@ -209,7 +210,7 @@ internal sealed class MishapCatalogue(TestedPlan plan, MishapEdits edits)
         {
             FirstTries = [inTime - 1, inTime],
             Counts = damage => damage.Kind is not DamageKind.UnfinishedUpgrade,
-            Advice = _ => "After the deadline below, carry on.",
+            Advice = _ => "Keep to the deadline, which has a margin.",
         };
 
         YamlMapping CancelAt(SimTime time)
@@ -230,7 +231,7 @@ internal sealed class MishapCatalogue(TestedPlan plan, MishapEdits edits)
         if (executors.Length == 0 || !plan.SwapsAtHeight) yield break;
         var step = SimDuration.FromSeconds(30);
         int lifetime = (int)(plan.TimeOf(Access.AccessSpec.FlowGo.GreatestAge).Nanoseconds / step.Nanoseconds);
-        yield return new("longer-pause", "Execution pauses for longer", edits.WithPause(SimDuration.FromSeconds(10)),
+        yield return new("longer-pause", "Execution pauses in total for", edits.WithPause(SimDuration.FromSeconds(10)),
             [.. Enumerable.Range(1, 2 * lifetime).Select(count => step.Times(count)).Select(pause =>
                 new MishapSize(Invariant($"for-{pause.TotalSeconds:0}s"), Words.Time(pause),
                     Mapping(("processing", Mapping(("load-state", pause))))))])

@@ -7,6 +7,9 @@ namespace FlowSim.Scenarios.Runbooks;
 /// <param name="Runs">Each run with the harms that the mishap added, the gravest first.</param>
 internal sealed record MishapTrial(string Label, IReadOnlyList<(RunKey Key, Damage[] Added)> Runs)
 {
+    /// <summary>Whether the mishap struck in any run.</summary>
+    public bool HasStruck { get => field || Kind is not null; init; }
+
     /// <summary>Each harmed run's gravest harm.</summary>
     public IEnumerable<(RunKey Key, Damage Damage)> Gravest => Runs.Where(run => run.Added.Length > 0)
         .Select(run => (run.Key, Damage: run.Added[0])).OrderBy(run => run.Damage.Kind);
@@ -16,7 +19,8 @@ internal sealed record MishapTrial(string Label, IReadOnlyList<(RunKey Key, Dama
     public DamageKind? Kind => Gravest.Select(DamageKind? (run) => run.Damage.Kind).FirstOrDefault();
 
     /// <summary>The gravest harm, such as <c>halt in 3 of 5 runs</c>. A halt is never left out.</summary>
-    public string Text => Kind is null ? $"no harm in {Words.Count(Runs.Count, "run")}" : string.Join(", ",
+    public string Text => Kind is null
+        ? $"{(HasStruck ? "no harm" : "never struck")} in {Words.Count(Runs.Count, "run")}" : string.Join(", ",
         from run in Gravest
         where run.Damage.IsGrave || run.Damage.Kind == Kind
         group run.Damage by run.Damage.Kind into same

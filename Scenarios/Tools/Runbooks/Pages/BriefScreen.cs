@@ -18,7 +18,8 @@ internal static class BriefScreen
         foreach (string line in FormatTable([.. MishapRows.Of(result.Mishaps)], Math.Max(width, MinTableWidth)))
             output.Write($"{line.TrimEnd()}\n");
         foreach ((string name, string text) in
-            BriefText.AfterTable(result).Concat(BriefText.Warnings(result)).Concat(BriefText.Assumptions(result)))
+            BriefText.AfterTable(result).Concat(result.Fails ? [] : BriefText.Warnings(result))
+                .Concat(BriefText.Assumptions(result)))
             WriteLine($"{name}: {text}");
 
         void WriteLine(string line) => TerminalLines.WriteLine(output, line, Tone.Plain, width, Gap);
@@ -35,8 +36,10 @@ internal static class BriefScreen
         foreach ((int index, MishapRow row) in rows.Index())
         {
             bool hasAdvice = row.Advice.Length > 0 && row.Advice != rows.ElementAtOrDefault(index + 1)?.Advice;
+            int sharing = rows[..(index + 1)].Reverse().TakeWhile(other => other.Advice == row.Advice).Count();
+            string advice = sharing == 1 ? row.Advice : FormattableString.Invariant($"For these {sharing}: {row.Advice}");
             string[] left = [.. TerminalLines.Wrapped(row.Title, titleWidth, " "),
-                .. hasAdvice ? TerminalLines.Wrapped(Gap + row.Advice, titleWidth, Gap) : []];
+                .. hasAdvice ? TerminalLines.Wrapped(Gap + advice, titleWidth, Gap) : []];
             string[] right = [.. row.Harms.SelectMany(harm => TerminalLines.Wrapped(harm, harmWidth, Gap))];
             for (int line = 0; line < Math.Max(left.Length, right.Length); line++)
                 yield return Join(left.ElementAtOrDefault(line), line == 0 ? row.Bears : "",

@@ -15,12 +15,12 @@ internal static class BriefSheet
         {
             Caution = NodeScripts.Caution,
         };
-        if (result.IsBlocked) return sheet;
+        if (!result.HasSteps) return sheet;
 
         SheetStep[] preparation = [.. PreparationSteps.List(result.Plan)];
         SheetPart[] parts =
         [
-            .. result.Fails ? [] : (SheetPart[])[MishapPart(result)],
+            MishapPart(result),
             new("What else must the coordinator know?", "") { Points = [.. BriefText.Warnings(result)] },
             new("How to prepare?", "") { Steps = preparation },
             new("How to upgrade?", result.Plan.Upgrade.Strategy.Spork is null ? PreparationSteps.AfterRestart : "")
@@ -39,7 +39,8 @@ internal static class BriefSheet
     {
         IReadOnlyList<string>[] rows = [.. MishapRows.Of(result.Mishaps)
             .Select(row => (string[])[row.Title, row.Bears, string.Join("; ", row.Harms), row.Advice])];
-        return new("What can go wrong?", "Each mishap ran alone. The plan bears it if only single nodes suffer.")
+        return new("What can go wrong?",
+            "Each mishap ran alone. The chain bears it if only nodes suffer, and clients do not.")
         {
             Table = rows.Length == 0 ? [] : [["Mishap", .. MishapRows.Headings[1..], "What prevents it"], .. rows],
             Points = [.. BriefText.AfterTable(result)],

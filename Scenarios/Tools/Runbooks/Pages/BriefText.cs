@@ -1,4 +1,5 @@
 using FlowSim.Analysis.Measures;
+using FlowSim.Analysis.Report;
 using FlowSim.Scenarios.Format;
 using FlowSim.Scenarios.Planning;
 
@@ -50,7 +51,7 @@ internal static class BriefText
     {
         string[] clauses = [.. AssumedValues.In([result.Plan.Run])
             .Where(value => !value.IsWritten || result.Request is not null).Select(value => value.Clause)];
-        if (clauses.Length > 0) yield return ("Assumed", $"{string.Join("; ", clauses)}.");
+        if (clauses.Length > 0) yield return ("Assumed in the plan", $"{string.Join("; ", clauses)}.");
         if (result.Plan.Compression > 1)
         {
             yield return ("Compressed", FormattableString.Invariant(
@@ -67,7 +68,8 @@ internal static class BriefText
                group damage by damage.Noun into same
                let count = same.Count()
                select Describe(same.MaxBy(one => one.Size)!)
-                   + (count == runs.Count && !same.First().IsGrave ? "" : $" in {Words.Count(count, "run")}"),
+                   + (count == runs.Count && !same.First().IsGrave ? "" : $" in {Words.Count(count, "run")}")
+                   + (same.First().Cause is { } cause ? $" (cause: {CauseText.Name(cause)})" : ""),
         ];
         return $"{condition} ({Words.Count(runs.Count, "run")}): "
             + (harms.Length == 0 ? "no harm, and no stall over 10 s." : $"{string.Join("; ", harms)}.");

@@ -11,7 +11,7 @@ internal sealed record MishapRow(string Title, string Bears, IReadOnlyList<strin
 /// <summary>Words the trials of the mishaps: a row for each that does harm, and a sentence for the others.</summary>
 internal static class MishapRows
 {
-    public static readonly string[] Headings = ["Mishap, and what prevents it", "Bears", "Harm"];
+    public static readonly string[] Headings = ["Mishap, and what prevents it", "Chain bears", "Harm, by size"];
 
     private const string IfLarger = $"if {TestedPlan.LargerShare} of chunks change";
 
@@ -27,7 +27,8 @@ internal static class MishapRows
         [
             .. from trials in all
                where trials.Obstacle is null && !RowsOf(trials).Any()
-               let largest = trials.BySize.Values.Last()
+               let largest = trials.BySize.Values.LastOrDefault(trial => trial.HasStruck)
+               where largest is not null
                let size = largest.Label.Length == 0 ? "" : $" ({LabelOf(trials, largest)})"
                let share = trials.WithLargerShare is { Obstacle: null } ? $", also {IfLarger}" : ""
                group Lowered(trials.Mishap.Title) + size by Words.Count(largest.Runs.Count, "seed") + share into same
@@ -38,9 +39,11 @@ internal static class MishapRows
         string[] untried =
         [
             .. from trials in all
-               let obstacle = trials.Obstacle ?? trials.WithLargerShare?.Obstacle
+               let own = trials.Obstacle
+                   ?? (trials.BySize.Values.Any(trial => trial.HasStruck) ? null : "it struck in no run")
+               let obstacle = own ?? trials.WithLargerShare?.Obstacle
                where obstacle is not null
-               group Lowered(trials.Mishap.Title) + (trials.Obstacle is null ? $" {IfLarger}" : "") by obstacle
+               group Lowered(trials.Mishap.Title) + (own is null ? $" {IfLarger}" : "") by obstacle
                into same
                select $"{string.Join("; ", same)} ({same.Key})",
         ];
@@ -71,11 +74,12 @@ internal static class MishapRows
         PlanMishap mishap = trials.Mishap;
         int borne = trials.Onset ?? mishap.Sizes.Count;
         bool isSingle = mishap.Sizes[0].Label.Length == 0;
-        string bears = (isSingle, borne) switch
+        MishapTrial? largestBorne = trials.BySize.LastOrDefault(size => size.Key < borne && size.Value.HasStruck).Value;
+        string bears = (isSingle, largestBorne) switch
         {
             (true, _) => borne == 0 ? "no" : "yes",
-            (_, 0) => "none",
-            _ => LabelOf(trials, trials.BySize[borne - 1]),
+            (_, null) => "none",
+            _ => LabelOf(trials, largestBorne),
         };
 
         List<string> harms = [];

@@ -56,8 +56,8 @@ internal static class PlanWarnings
     {
         EpochLengths lengths = result.Occasion.ChainLengths;
         (TimeSpan From, TimeSpan Until)? restarts = FindConsensusRestarts(result);
-        string effect = restarts is null ? "A repair in it can cause epoch fallback mode."
-            : Invariant($"If {100 * lengths.FatalShareWithoutKeys:0}% of the consensus nodes restart in it, epoch ")
+        string effect = restarts is null ? "A repair during it can cause epoch fallback mode."
+            : Invariant($"If {100 * lengths.FatalShareWithoutKeys:0}% of the consensus nodes restart during it, epoch ")
                 + "fallback mode follows.";
         if (result.Occasion is not { At: { } at, Epoch: { } epoch })
         {
@@ -73,7 +73,7 @@ internal static class PlanWarnings
         TimeSpan repair = TimeSpan.FromSeconds(ProcedureStudy.MainnetHaltLength.TotalSeconds);
         EpochAhead[] near = [.. epoch.EpochsUntil(last + repair, result.Occasion.ProfileLengths)
             .Where(one => one.DkgEnd + CommitDelay > first)];
-        if (near.Length == 0) return $"The plan avoids it. It runs from {Period(epoch)}.";
+        if (near.Length == 0) return $"It runs from {Period(epoch)}, which the plan avoids.";
 
         string periods = $"It runs from {Words.List([.. near.Select(Period)])}, and on until the epoch phase is "
             + "'committed'.";

@@ -66,7 +66,7 @@ internal sealed class BriefScenarioTests
         [
             "Execution nodes restart on the staged image: 1 of 3", "Execution nodes are 10 min late: 1 of 3",
             "Execution nodes never upgrade: 1 of 3", "Execution nodes return to the old version: no",
-            "Governance cancels shortly before the height: 107 blocks", "Execution pauses for longer: 7.5 min",
+            "Governance cancels shortly before the height: 107 blocks", "Execution pauses in total for: 7.5 min",
         ]));
 
         string[] records = Directory.GetFiles(plan.Files.PathOf("results/records"), "*", SearchOption.AllDirectories);
@@ -102,7 +102,7 @@ internal sealed class BriefScenarioTests
         [
             "Execution nodes restart on the staged image: 1 of 4", "Execution nodes are 10 min late: 2 of 4",
             "Execution nodes return to the old version: no",
-            "Governance cancels shortly before the height: 1,050 blocks", "Execution pauses for longer: 7 min",
+            "Governance cancels shortly before the height: 1,050 blocks", "Execution pauses in total for: 7 min",
         ]));
         Assert.That(Regex.Count(File.ReadAllText(page), @"\S+"), Is.AtMost(1_500));
     }

@@ -55,6 +55,15 @@ internal sealed class PlantedFlawTests
         Assert.That(trials.BySize[0].Kind, Is.EqualTo(expected));
     }
 
+    [Test]
+    public void A_bug_that_never_struck_is_not_borne()
+    {
+        using TriedPlan plan = new(TriedPlan.Hcu);
+        MishapTrials trials = plan.Try("bug");
+        Assert.That((trials.BySize[0].HasStruck, trials.Onset > 0), Is.EqualTo((false, true)));
+        Assert.That(MishapRows.Of([trials]).Single().Bears, Is.EqualTo("none"));
+    }
+
     [TestCase("", 1)]
     [TestCase("of: { except: [execution-003] }, ", 0)]
     public void A_protocol_version_whose_rollout_omits_a_node_bears_no_other(string omission, int borne) =>
