@@ -49,14 +49,8 @@ internal sealed record SheetPart(string Question, string Answer)
     /// <summary>Table rows, header first; empty for no table.</summary>
     public IReadOnlyList<IReadOnlyList<string>> Table { get; init; } = [];
 
-    /// <summary>The number of header rows.</summary>
-    public int HeaderRows { get; init; } = 1;
-
     /// <summary>Whether the answer comes from a simulation.</summary>
     public bool IsSimulated { get; init; }
-
-    /// <summary>Whether a page break precedes this part.</summary>
-    public bool IsOnNewSheet { get; init; }
 }
 
 /// <summary>A sheet as one self-contained HTML file without scripts.</summary>
@@ -84,7 +78,7 @@ internal static class SheetHtml
         });
 
     private static string PartHtml(SheetPart part, int i, int firstStep) => $"""
-        <section id="{Invariant($"part-{i + 1}")}"{(part.IsOnNewSheet ? " class=\"next\"" : "")}>
+        <section id="{Invariant($"part-{i + 1}")}">
         <h2>{Escape(part.Question)}{(part.IsSimulated ? " <small>simulated</small>" : "")}</h2>
         {(part.Answer.Length == 0 ? "" : $"<p>{Escape(part.Answer)}</p>")}
         {(part.Table.Count == 0 ? "" : TableHtml(part))}
@@ -108,8 +102,8 @@ internal static class SheetHtml
 
     private static string TableHtml(SheetPart part) =>
         "<table><thead>"
-        + $"{string.Concat(part.Table.Take(part.HeaderRows).Select(row => RowHtml(row, "th scope=\"col\"", "th")))}"
-        + $"</thead><tbody>{string.Concat(part.Table.Skip(part.HeaderRows).Select(row => RowHtml(row, "td", "td")))}"
+        + $"{string.Concat(part.Table.Take(1).Select(row => RowHtml(row, "th scope=\"col\"", "th")))}"
+        + $"</thead><tbody>{string.Concat(part.Table.Skip(1).Select(row => RowHtml(row, "td", "td")))}"
         + "</tbody></table>";
 
     private static string RowHtml(IReadOnlyList<string> cells, string openingTag, string closingTag) =>

@@ -31,8 +31,8 @@ internal static class EarlyNodes
     {
         int batchSize = Math.Max(1, request.RestartRule.CommitteeSize(Role.Execution) - RestartRule.ReceiptsPerSeal);
         NodeSpec[][] batches = [.. AlreadyUpgraded(request, Role.Execution).Chunk(batchSize)];
-        SimDuration stateLoadTime =
-            RollingTimes.CeilingToMinutes(Planning.StudyNetwork.Percentile99(request.Processing.LoadState));
+        SimDuration stateLoadTime = RollingTimes.CeilingToMinutes(
+            request.StateLoadTime ?? Planning.StudyNetwork.Percentile99(request.Processing.LoadState));
         return batches.Select((nodes, index) =>
             (new RestartBatches(nodes, batchSize), index + 1 < batches.Length ? TimePerBatch + stateLoadTime
                 : TimePerBatch));

@@ -19,6 +19,9 @@ internal static class AnnouncedChanges
         @"^studies/late/result\.json: \S*\.symptoms\[1\]\.size: 130\.2",
         @"^scripts/spork/result\.json: \S*\.symptoms\[1\]\.size: 120\.19",
         @"\.json: \S*\.plannedPauseSeconds: [\d.]+ instead of $",
+
+        // A runbook has no page of evidence, and the runs of its plan are exported by 'run'.
+        @"^nodes-rolling(\.(csv|html)|/brief-evidence\.(html|md)): the file is missing$",
     ];
 
     public static bool Has(string change) =>

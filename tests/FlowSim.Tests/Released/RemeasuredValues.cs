@@ -43,16 +43,6 @@ internal static class RemeasuredValues
         @"^nightly/check\.json: \.bounds\[3\]\.message: ""met: expect catch-up-time ",
         @"^studies/map/runs\.csv: row \S+offline-25,1 #1, catch-up-time \[s\]: '>=0' instead of ''",
         @"^studies/map/all-runs\.csv: row \S+offline-25,1 #1, censored: 'catch-up-time (.+)' instead of '\1'",
-
-        // The runbook's rollouts wait for a verifier's queue, and their recurring stalls are one more symptom.
-        $@"^nodes-rolling\.csv: row as-planned,\S+ #1, value: {Moved}",
-        @"^nodes-rolling\.csv: row as-planned,\S+,recovery-length #1, value: '0' instead of '3'",
-        @"^nodes-rolling\.csv: row \S+,symptoms #1, value: ('5' instead of '4'|'7' instead of '6')",
-
-        // This run ends when its outcome is known, so that over 10% of its transactions are refused.
-        @"^nodes-rolling\.csv: row slow-starts,\S+ #1, value: '[-\d.E]+' instead of '[-\d.E]+'",
-        @"^nodes-rolling\.csv: row slow-starts,\S+-p90 #1, value: '>=120' instead of '[\d.]+'",
-        @"^nodes-rolling\.csv: row slow-starts,\S+-p90 #1, (qualifiers|never-share): '\S+' instead of ''",
     ];
 
     public static bool Has(string change) => Patterns.Any(pattern => IsMatch(change, pattern));

@@ -10,7 +10,7 @@ public sealed class SheetTests
     private static readonly Sheet Some = new(Hostile, Hostile,
         [
             new SheetPart(Hostile, Hostile) { Points = [(Hostile, Hostile)], Table = [[Hostile, "b"], [Hostile, "d"]] },
-            new SheetPart("Alone", "") { IsOnNewSheet = true, IsSimulated = true },
+            new SheetPart("Alone", "") { IsSimulated = true },
         ], [Hostile])
     {
         Facts = [(Hostile, Hostile)],
@@ -25,7 +25,7 @@ public sealed class SheetTests
         Assert.That(page, Does.Contain("<h1>&lt;b&gt;x&lt;/b&gt; | *y*</h1>").And.Not.Contain("<b>x"));
         Assert.That(page, Does.Contain("<th scope=\"col\">b</th>").And.Contain("<td>d</td>"));
         Assert.That(page, Does.Contain("default-src 'none'; style-src 'sha256-").And.Not.Contain("{{"));
-        Assert.That(page, Does.Contain("class=\"next\"").And.Not.Contain("<p></p>"));
+        Assert.That(page, Does.Not.Contain("<p></p>"));
     }
 
     [Test]

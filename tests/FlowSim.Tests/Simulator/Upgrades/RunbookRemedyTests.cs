@@ -39,11 +39,17 @@ public sealed class RunbookRemedyTests
             + $"chance: 0.1, effect: random-result }} ] }} ], {Operators}, {Quick} }}")),
     };
 
+    private static readonly Dictionary<string, IncidentCause> Diagnoses = new()
+    {
+        ["early-execution"] = IncidentCause.WrongVersion,
+        ["refusing-verifiers"] = IncidentCause.RefusingVerifiers,
+        ["diverged-node"] = IncidentCause.DivergedNode,
+        ["faulty-version"] = IncidentCause.FaultyRelease,
+        ["outdated-nodes"] = IncidentCause.OfflineNodes,
+    };
+
     private static IEnumerable<TestCaseData> Printed =>
-        from strategy in StrategyRunbook.All
-        from cause in Cause.All
-        where cause.Threatens(strategy)
-        select new TestCaseData(strategy.Name, cause.Name);
+        Troubles.Keys.Select(key => new TestCaseData(key.Split(' ')[0], key.Split(' ')[1]));
 
     [TestCaseSource(nameof(Printed)), Long]
     public void A_printed_remedy_works_with_one_diagnosis(string playbook, string cause)
@@ -51,7 +57,7 @@ public sealed class RunbookRemedyTests
         RunbookWorld world = Troubles[$"{playbook} {cause}"]();
         // Simulated operators treat a bug of the verifiers like any other bug of the release, and repair all nodes.
         string diagnosed = cause is "refusing-verifiers" && playbook is not "hcu" ? "faulty-version" : cause;
-        Assert.That(world.Causes, Is.EqualTo([Cause.All.Single(candidate => candidate.Name == diagnosed).Diagnosis]));
+        Assert.That(world.Causes, Is.EqualTo([Diagnoses[diagnosed]]));
         world.AssertRecovered();
         Assert.That(world.Measured["called-off"], Is.EqualTo(playbook is "rolling" ? 1 : 0));
         Assert.That(world.Measured["executors-not-back"], Is.Zero);

@@ -67,33 +67,9 @@ public sealed class SymptomPageTests
     [Test]
     public void A_runbook_names_the_symptoms_of_its_plan()
     {
-        Measurement run = Sick("base", 3, Fallback)[0];
-        SharedSymptom stall = new(SymptomKind.SealingStall, [new(SymptomKind.SealingStall, run, 240)], 1);
-        RunbookRequest request = new(
-            Inventory.Read(Path.Combine(SchemaTests.Repository(), "docs", "examples", "nodes.csv"), "0.50.0"),
-            StrategyRunbook.All[0], SimDuration.FromSeconds(600), null, null, "mainnet-2026", 1);
-        RunbookResult[] planned = [new(request.Strategy.Rehearsals(request)[0], [run])];
-        Assert.That(new BriefVerdict(request, planned).Warning,
-            Does.StartWith("Warning").And.Contain("epoch fallback mode (EFM) in 1 of 1 run"));
-        Assert.That(SymptomSentences.DescribeUnder("If", [stall]), Does.Contain("4 min"));
-    }
-
-    [Test]
-    public void The_chosen_procedure_is_named_with_a_symptom_that_a_rival_lacks()
-    {
-        RunbookRequest request = new(
-            Inventory.Read(Path.Combine(SchemaTests.Repository(), "docs", "examples", "nodes.csv"), "0.50.0"),
-            StrategyRunbook.All[0], SimDuration.FromSeconds(600), null, null, "mainnet-2026", 1);
-        IReadOnlyList<VerifierTiming> all = VerifierTiming.Candidates(request);
-        ProcedureComparison compared = new(1,
-        [
-            new ProcedureRuns(all[0], StressCondition.Healthy, Set("slow", ("sealing-lost", 50))),
-            new ProcedureRuns(all[1], StressCondition.Healthy,
-                [.. Set("fast", ("sealing-lost", 10)).Select(run => run with { Health = Fallback })]),
-        ], IsShareKnown: true);
-        Assert.That(compared.Section.Answer,
-            Does.Contain($"With '{all[1].Name}', the network entered epoch fallback mode")
-            .And.Contain($"unlike with '{all[0].Name}'"));
+        using RunbookFleet fleet = new("rolling", 10, [4, 1, 3, 3, 1]);
+        Assert.That(fleet.SheetAfter(Sick("base", 3, Fallback)[0]).Lead,
+            Is.EqualTo("As planned (1 run): epoch fallback mode."));
     }
 
     [TestCase(1.5, ", better"), TestCase(3, ", worse"), TestCase(2, "")]

@@ -66,7 +66,7 @@ public sealed class PastedFlagsTests
             .Select(name => ScenarioFile.Of("s.yaml", TextOf(Study).Replace("mainnet-2026", name)).Scenarios[0]
                 .Pipeline!.Spec)
             .Select(spec => (spec.Verification.PerChunk, spec.Sealing.RequiredApprovals)).Distinct(),
-        Is.EqualTo([(Preparations.VerifiersPerChunk, 1)]));
+        Is.EqualTo([(RestartRule.VerifiersPerChunk, 1)]));
 
     [Test]
     public void Flags_reach_the_roles_that_flow_go_gives_them()

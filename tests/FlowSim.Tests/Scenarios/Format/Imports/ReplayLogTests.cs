@@ -243,16 +243,11 @@ public sealed class ReplayLogTests
     [Test]
     public void A_runbook_simulates_the_measured_release()
     {
-        using Written files = new();
-        File.Copy(Path.Combine(SchemaTests.Repository(), "docs", "examples", "nodes.csv"), files.PathOf("nodes.csv"));
-        RunbookRequest request = new RunbookRequest(Inventory.Read(files.PathOf("nodes.csv"), "0.50.0"),
-            StrategyRunbook.All[0],
-            SimDuration.FromSeconds(60), null, null, "mainnet-2025", 1).WithReplayLog(Read(Sample), "r.log");
-        files.With("s.yaml",
-            RunbookScenario.FileOf(request, "flowsim brief", "nodes.csv", request.Strategy.Rehearsals(request)));
-        Behaviour rules = Plan.Of(files.Load())[0].Spec.Upgrade!.Images[1].ForEveryBlock;
+        using Written files = BriefFiles.WithExample("nodes.csv").With("r.log", Sample);
+        RunbookRequest request = files.ReadOptions("--strategy", "hcu", "--replay-log", files.PathOf("r.log"));
+        Behaviour rules = Plan.Of(files.WritePlan(request))[0].Spec.Upgrade!.Images[1].ForEveryBlock;
         Assert.That((rules.SensitivityPerBillion, rules.ChangesSystemChunk), Is.EqualTo((250_000_000, true)));
-        Assert.That(request.ShareOfAllChunks, Is.EqualTo(0.625), "one cluster, so half the chunks are system chunks");
+        Assert.That(files.SheetOf(request).Notes("Release").Single(), Does.Contain("3 of 3 system chunks"));
     }
 
     private static string Failing(string blocks, string error) => Log(blocks).Replace("it differs", error);

@@ -75,12 +75,14 @@ public sealed class ActivationConflictTests
 
         using RunbookFleet fleet = new(strategy, 10, [7, 7, 3, 3, 2]);
         using Written files = new Written().With("state.json", root.ToJsonString());
-        return [.. ActivationConflicts.FindAll(fleet.Order with
+        Occasion occasion = fleet.Order.Occasion with
         {
             At = DateTime.UnixEpoch.AddSeconds(Mainnet.Now).AddHours(4),
             Height = height,
-            SnapshotVersions = SnapshotReader.ReadVersions(files.PathOf("state.json")),
-        }).Select(conflict => conflict.Text)];
+            Snapshot = SnapshotReader.ReadVersions(files.PathOf("state.json")),
+        };
+        return [.. ActivationConflicts.FindAll(occasion, fleet.Order.Plan, isSpork: strategy is "spork")
+            .Select(conflict => conflict.Text)];
     }
 
     private static string PendingStore(ulong view)

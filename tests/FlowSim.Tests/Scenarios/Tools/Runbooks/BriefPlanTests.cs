@@ -1,5 +1,3 @@
-using System.Text.RegularExpressions;
-
 namespace FlowSim.Tests.Scenarios;
 
 /// <summary>The runbook of <c>brief</c> and its simulation describe the same plan, from each node's current version.
@@ -8,13 +6,12 @@ public sealed class BriefPlanTests
 {
     private const string Digest = "@sha256:abababababababababababababababababababababababababababababababab";
 
-    private static readonly DateTime Noon = new(2999, 1, 13, 12, 0, 0);
     private static readonly string[] Versions = ["0.48.2", "0.49.0", "0.50.0-rc.1", "0.50.0", "0.50.1", "0.51.0"];
     private static readonly string[] Flavours = ["", "", "", "-arm", "-without-adx", "-without-netgo-without-adx"];
 
-    /// <summary>The table is read back as an operator would read it, and compared with the resolved scenario.</summary>
+    /// <summary>Every such plan has a runbook, too.</summary>
     [Test, Long]
-    public void The_table_and_the_scenario_agree_for_random_fleets()
+    public void The_schedule_and_the_scenario_agree_for_random_fleets()
     {
         Random random = new(41);
         using Written files = new();
@@ -35,7 +32,7 @@ public sealed class BriefPlanTests
             }
 
             if (plan.Steps.Count == 0) continue;
-            AssertAgreement(fleet, request, Resolve(files, request)[0].Spec, $"round {round}");
+            AssertAgreement(fleet, plan, files.ResultOf(request), $"round {round}");
             seen.UnionWith(plan.Steps.Select(step => step.Kind.ToString()));
             if (plan.IsDowngrade) seen.Add("downgrade");
             if (plan.KeptNewer.Any()) seen.Add("newer");
@@ -59,47 +56,25 @@ public sealed class BriefPlanTests
             .Single(batches => batches.Role == Role.Verification).MaxBatchSize, Is.EqualTo(most));
     }
 
-    [TestCase("hcu", 1), TestCase("protocol-version", 0), TestCase("rolling", 0)]
-    public void An_early_verifier_is_named_although_it_does_not_revert(string strategy, int checks)
+    [TestCase("verificationB=0.50.0", "Upgraded too early", null)]
+    [TestCase("executionB=0.50.0", "Upgraded too early", "^executionB .op1. must return to 0.49.0 now")]
+    [TestCase("accessA=0.51.0", "Newer", "^The plan keeps accessA .op0.,")]
+    [TestCase("consensusC=0.48.2", "Missed the last upgrade", "reach consensusC .op2..$")]
+    [TestCase("executionA=0.49.0-arm", "Build suffixes", "the boundary is 0.50.0-arm, not 0.50.0")]
+    public void An_HCU_names_the_nodes_with_unusual_versions(string others, string note, string? said)
     {
         using Written files = new();
-        RunbookRequest request = OrderOf(files, FleetOf("0.49.0", "verificationB=0.50.0"), strategy);
-        Assert.That(request.Plan.NodesIn(StepKind.Revert), Is.Empty);
-        Assert.That(VersionChecks.FindWarnings(request, request.Plan).Select(check => check.Text),
-            Has.Exactly(checks).StartsWith("verificationB"));
+        Assert.That(files.SheetOf(OrderOf(files, FleetOf("0.49.0", others), "hcu")).Notes(note).SingleOrDefault(),
+            said is null ? Is.Null : Does.Match(said));
     }
 
     [TestCase("hcu"), TestCase("protocol-version"), TestCase("rolling")]
     public void A_runbook_asks_for_backups_and_an_alarm_before_a_recovery_needs_them(string strategy)
     {
         using Written files = new();
-        RunbookRequest request = OrderOf(files, FleetOf("0.49.0", ""), strategy);
-        Assert.That(new BriefSheet(request, []).Make().Step("Back up").Who, Does.Contain("execution and verification"));
-        Assert.That(new BriefSheet(request, []).Make().Step("Watch sealing").Otherwise, Does.Contain("2 min"));
-    }
-
-    [Test]
-    public void A_draft_says_so_first_and_has_the_step_of_governance()
-    {
-        using RunbookFleet fleet = new("hcu", 10, [4, 1, 3, 3, 2]);
-        Sheet draft = fleet.Sheet;
-        Assert.That(draft.Lead, Does.StartWith("Draft: "));
-        Assert.That(draft.Step("Set the boundary").Action, Does.Contain("version boundary to 0.50.0 "));
-    }
-
-    [Test]
-    public void A_halt_of_outdated_nodes_is_not_said_to_end_by_itself()
-    {
-        using Written files = new();
-        RunbookRequest request = OrderOf(files, FleetOf("0.49.0", ""), "protocol-version");
-        Measurement resumed = new(new RunKey("s", "a", 1),
-            [new MetricValue(RecoveryMetrics.Outages.Name, 0), new MetricValue(RecoveryMetrics.RepairedNodes.Name, 0)],
-            new DurationHistogram(), new ViewSeries(1, []));
-        Assert.That(Evidence(new OutdatedNodes()), Does.EndWith("once operators had started these nodes."));
-        Assert.That(Evidence(new FaultyVersion()), Does.EndWith("No alert led to the repair."));
-
-        string Evidence(Cause cause) =>
-            new FailureCause(cause, []).Row(request, new(request.Strategy.Rehearsals(request).First(), [resumed]))[^1];
+        Sheet sheet = files.SheetOf(OrderOf(files, FleetOf("0.49.0", ""), strategy));
+        Assert.That(sheet.Step("Back up").Who, Does.Contain("execution and verification"));
+        Assert.That(sheet.Step("Watch sealing").Otherwise, Does.Contain("2 min"));
     }
 
     /// <summary>The versions that each node starts in a run, after its current one.</summary>
@@ -112,11 +87,11 @@ public sealed class BriefPlanTests
             + "verificationA: 0.49.0 0.50.0; verificationB: 0.49.0 0.50.0; verificationC: 0.49.0 0.50.0")]
     [TestCase("hcu", "0.49.0", "verificationA=0.50.0 verificationB=0.50.0",
         "accessA: 0.50.0; executionA: 0.50.0; executionB: 0.50.0; executionC: 0.50.0; verificationC: 0.50.0")]
-    public void Only_the_nodes_in_the_table_restart(string strategy, string usual, string others, string expected)
+    public void Only_the_nodes_in_the_schedule_restart(string strategy, string usual, string others, string expected)
     {
         using Written files = new();
         RunbookRequest request = OrderOf(files, FleetOf(usual, others), strategy, minutes: 2);
-        RunSpec spec = Resolve(files, request)[0].Spec;
+        RunSpec spec = Plan.Of(files.WritePlan(request))[0].Spec;
         Starts starts = new();
         Simulation.Run(spec, [starts]);
         Assert.That(string.Join("; ", starts.Seen.GroupBy(start => start.Node).Where(group => group.Count() > 1)
@@ -126,25 +101,21 @@ public sealed class BriefPlanTests
     }
 
     /// <summary>Ten seconds are 12 blocks of 0.8 s.</summary>
-    [TestCase("together", 1488, -12)]
-    [TestCase("at-height", 1500, 0)]
-    public void A_script_waits_for_the_same_block_in_the_runbook_and_the_scenario(string name, int block, int offset)
+    [TestCase("together", -12)]
+    [TestCase("at-height", 0)]
+    public void A_script_waits_for_the_same_block_in_the_runbook_and_the_scenario(string name, int offset)
     {
         using Written files = new();
-        RunbookRequest request = OrderOf(files, FleetOf("0.49.0", ""), "hcu") with { Height = 1500 };
-        request = request with
+        RunbookRequest request = OrderOf(files, FleetOf("0.49.0", ""), "hcu");
+        BriefResult result = files.ResultOf(request with
         {
+            Occasion = request.Occasion with { Height = 9_000 },
             Timing = VerifierTiming.Candidates(request).Single(timing => timing.Name == name),
-        };
-        Assert.That(Duties.BuildTable(request)[2],
-            Has.One.Contains($"Within 10 s after the node finalizes height {block}"));
-        Assert.That(new BriefSheet(request, []).Make().Step("Start the restart script").Command,
-            Does.EndWith($" finalized {block} && RESTART"));
-        Assert.That(Blocks("as-planned"), Is.EqualTo(450 + offset).Within(1));
-        Assert.That(Blocks("late-scripts") - Blocks("as-planned"), Is.EqualTo(25));
-
-        long? Blocks(string scenario) => request.Strategy.Rehearsals(request)
-            .Single(candidate => candidate.Name == scenario).Upgrade.Rollouts[0].NotBeforeHeight;
+        });
+        Assert.That(BriefSheet.Of(result).Steps().Single(step => step.Who is Actor.Verification).Command,
+            Does.EndWith($" finalized {9_000 + offset} && RESTART"));
+        Assert.That((long)result.Plan.Upgrade.Rollouts[0].NotBefore!.Value.Value - (long)result.Plan.Height!.Value,
+            Is.EqualTo(offset));
     }
 
     [TestCase("registry.example/consensus:v0.50.0-without-adx", "0.50.0", "-without-adx")]
@@ -225,55 +196,38 @@ public sealed class BriefPlanTests
             Throws.TypeOf<ScenarioException>().With.Message.Contains(cause));
     }
 
-    private static void AssertAgreement(Node[] fleet, RunbookRequest request, RunSpec spec, string round)
+    private static void AssertAgreement(Node[] fleet, FleetSchedule plan, BriefResult result, string round)
     {
+        RunSpec spec = result.Plan.Run.Spec;
         UpgradeSpec upgrade = spec.Upgrade!;
         Assert.That(spec.Nodes.Select((node, i) => (node.Name, upgrade.InitialImageOf(i).Version!.ToString())),
             Is.EquivalentTo(fleet.Select(node => (node.Name, node.Version))), round);
+        Assert.That(Simulated(spec), Is.EquivalentTo(
+            from step in plan.Steps
+            from node in step.Nodes
+            let batches = step.Batches.SingleOrDefault(one => one.BatchCount > 1 && one.Nodes.Contains(node))
+            let limit = step.OperatorLimits.SingleOrDefault(one => one.Nodes.Contains(node))
+            select $"{node.Name} {step.Version} {batches?.MaxBatchSize ?? limit?.MaxOffline}"), round);
 
-        Sheet sheet = new BriefSheet(request, []).Make();
-        IReadOnlyList<IReadOnlyList<string>> table = Duties.BuildTable(request);
-        List<string> printed = [];
-        for (int column = 1; column < table[0].Count; column++)
-        {
-            if (request.Plan.Steps[column - 1].Turns is { } turns)
-            {
-                // In a downgrade, each node waits only for the one before.
-                printed.AddRange(sheet.Parts.Single(part => part.Question is RollingText.OrderHeading).Table.Skip(1)
-                    .Select(row => $"{row[1]} 0.50.0 {(turns.SoakPlan is null ? "12:00" : row[3])} "));
-                continue;
-            }
-
-            string version = Regex.Match(table[1][column], @"0\.\d+\.\d+(-rc\.1)?").Value;
-            string times = string.Join(' ', Regex.Matches(table[2][column], @"\d\d:\d\d").Select(time => time.Value)
-                .Distinct());
-            // Batches end when their nodes have caught up, so a scenario has only their start.
-            if (request.Plan.Steps[column - 1].Batches.Count > 0) times = times[..5];
-            foreach (string part in table.Skip(Duties.HeaderRowCount).SelectMany(row => row[column].Split(';')))
-            {
-                string limit = Regex.Match(part, @"at most (\d+)").Groups[1].Value
-                    + Regex.Match(table[1][column], $@"(\d+) {Regex.Match(part, "[a-z]+")} node").Groups[1].Value;
-                printed.AddRange(Regex.Matches(part, "[a-z]+[A-Z]")
-                    .Select(node => $"{node} {version} {times} {limit}"));
-            }
-        }
-
-        Assert.That(printed, Is.EquivalentTo(Simulated(spec, request.Strategy.MomentIn(request))), round);
+        Sheet sheet = BriefSheet.Of(result);
+        Assert.That(sheet.Title, Does.StartWith(plan.IsDowngrade ? "Downgrade" : "Upgrade").And.EndWith("to 0.50.0"),
+            round);
+        Assert.That(sheet.Steps().Count(step => step.Name is "Restart"), Is.EqualTo(upgrade.Rollouts.Count), round);
         if (upgrade.Strategy is not HeightCoordinatedUpgrade) return;
 
         // Real nodes compare their whole tag with the boundary that the page names.
-        var boundary = SemanticVersion.Parse(sheet.Facts.Single(fact => fact.Name is "Version boundary").Text);
+        var boundary = SemanticVersion.Parse(sheet.Step("Set the boundary").Action.Split("require ")[1].Split(' ')[0]);
         foreach (Node node in fleet.Where(node => node.Role == Role.Execution))
         {
-            string before = printed.Where(line => line.StartsWith(node.Name, StringComparison.Ordinal))
-                .Select(line => line.Split(' ')[1]).SkipLast(1).LastOrDefault(node.Version);
+            string before = plan.NodesIn(StepKind.Revert).Any(early => early.Name == node.Name)
+                ? plan.PreviousVersion.ToString() : node.Version;
             Assert.That(SemanticVersion.Parse(before + node.Flavour)!.CompareTo(boundary), Is.Negative, round);
             Assert.That(SemanticVersion.Parse("0.50.0" + node.Flavour)!.CompareTo(boundary), Is.Not.Negative, round);
         }
     }
 
-    /// <summary>Each start that a scenario plans: node, version, clock times, and how many may be offline.</summary>
-    private static IEnumerable<string> Simulated(RunSpec spec, SimDuration moment)
+    /// <summary>Each start that a scenario plans: node, version, and how many may be offline.</summary>
+    private static IEnumerable<string> Simulated(RunSpec spec)
     {
         UpgradeSpec upgrade = spec.Upgrade!;
         foreach (Rollout rollout in upgrade.Rollouts)
@@ -281,22 +235,19 @@ public sealed class BriefPlanTests
             int[] members = rollout.Nodes.Members.ToArray();
             long? most = rollout.Waves is [Wave.Canaries first, ..] ? first.PerRole : rollout.MaxOfflinePerMillion
                 * spec.Nodes.Count(node => node.Role == spec.Nodes[members[0]].Role) / 1_000_000;
-            SimTime end = rollout.From + rollout.Pace.Everybody!.Value;
-            foreach (int node in members) yield return Line(node, rollout.Image, most, rollout.From, end);
+            foreach (int node in members) yield return Line(node, rollout.Image, most);
         }
 
         for (int node = 0; node < spec.Nodes.Count; node++)
         {
             if (upgrade.Strategy.Spork is { } spork)
-                yield return Line(node, spork.Image, null, spork.At, spork.At + spork.Preparation);
+                yield return Line(node, spork.Image, null);
             if (upgrade.Strategy is HeightCoordinatedUpgrade && spec.Nodes[node].Role == Role.Execution)
-                yield return Line(node, upgrade.Releases[0].Image, null, SimTime.Zero + moment);
+                yield return Line(node, upgrade.Releases[0].Image, null);
         }
 
-        string Line(int node, int image, long? most, params SimTime[] times) =>
-            $"{spec.Nodes[node].Name} {upgrade.Images[image].Version} " + string.Join(' ', times.Distinct().Select(at =>
-                Noon.AddSeconds((at - SimTime.Zero - moment).TotalSeconds)
-                    .ToString("HH:mm", CultureInfo.InvariantCulture))) + $" {most}";
+        string Line(int node, int image, long? most) =>
+            $"{spec.Nodes[node].Name} {upgrade.Images[image].Version} {most}";
     }
 
     private static Node[] RandomFleet(Random random)
@@ -338,14 +289,9 @@ public sealed class BriefPlanTests
                 + $"{node.Version}{node.Flavour}\n")));
         var inventory = Inventory.Read(files.PathOf("nodes.csv"), to);
         StrategyRunbook runbook = StrategyRunbook.All.Single(candidate => candidate.Name == strategy);
-        return new RunbookRequest(inventory, runbook.For(inventory), SimDuration.FromSeconds(60 * minutes), Noon, null,
+        return new RunbookRequest(inventory, runbook.For(inventory), SimDuration.FromSeconds(60 * minutes),
             "mainnet-2025", 1);
     }
-
-    /// <summary>The runs of all scenarios, so that the variants are checked to be valid too.</summary>
-    private static IReadOnlyList<PlannedRun> Resolve(Written files,
-        RunbookRequest request) => Plan.Of(files.With("s.yaml",
-        RunbookScenario.FileOf(request, "flowsim brief", "nodes.csv", request.Strategy.Rehearsals(request))).Load());
 
     private sealed record Node(string Name, Role Role, string Operator, string Version, string Flavour);
 

@@ -1,5 +1,3 @@
-using System.Threading;
-
 namespace FlowSim.Tests.Scenarios;
 
 /// <summary>The verb <c>brief</c>: from a node list to a page for operators.</summary>
@@ -25,11 +23,9 @@ public sealed class BriefTests
         r1,access,100,us-east-1,a,0.49.0
         """;
 
-    /// <summary>The list without some nodes, which is quicker to simulate.</summary>
+    /// <summary>The list without some nodes.</summary>
     private static string Without(string ids) =>
         string.Join('\n', Nodes.Split('\n').Where(line => !ids.Contains(line[..2], StringComparison.Ordinal)));
-
-    private static readonly string[] LowLoad = ["--profile", "testnet-2026"];
 
     private static IEnumerable<string> Playbooks => StrategyRunbook.All.Select(playbook => playbook.Name);
 
@@ -44,43 +40,13 @@ public sealed class BriefTests
         foreach (int minutes in (int[])[1, 30, 240, 300, 14 * 24 * 60])
         {
             string world = minutes is 30 ? "testnet-2026" : "mainnet-2025";
-            RunbookRequest asked = new(Inventory.Read(list, "0.50.0"), Named(name),
-                SimDuration.FromSeconds(60 * minutes), null, null, world, 3);
-            Assert.That(asked.Strategy.Duties(asked).All(duty => duty.From <= duty.Until), name);
-            RunbookRequest order = asked.AsSimulated;
-            files.With("s.yaml", RunbookScenario.FileOf(order, "flowsim brief", "nodes.csv",
-                order.Strategy.Rehearsals(order)));
-            IReadOnlyList<PlannedRun> runs = Plan.Of(files.Load());
+            RunbookRequest order = new(Inventory.Read(list, "0.50.0"), Named(name),
+                SimDuration.FromSeconds(60 * minutes), world, 3);
+            Assert.That(order.Plan.Steps.All(step => step.From <= step.Until), name);
+            IReadOnlyList<PlannedRun> runs = Plan.Of(files.WritePlan(order));
             Assert.That(runs.Count(run => run.Scenario.Name is "as-planned"), Is.EqualTo(3));
             Assert.That(runs.Select(run => run.Id), Is.Unique, "what is otherwise makes other runs");
         }
-    }
-
-    [Test, Long]
-    public void A_page_answers_from_runs_on_record()
-    {
-        using Written files = new Written().With("nodes.csv", Without("c2 c3 c4 l1 l2 l3 v4"));
-        string[] options = [.. LowLoad, "--strategy", "rolling", "--window", "1m", "--seeds", "1"];
-        (int code, string output, string error) = Brief(files, options);
-        Assert.That((code, error), Is.EqualTo((ExitCode.Ok, "")));
-        string page = File.ReadAllText(files.PathOf("results/nodes-rolling/brief.html"));
-        string chat = File.ReadAllText(files.PathOf("results/nodes-rolling/brief.md"));
-        foreach (string text in (string[])[output, page, chat])
-            Assert.That(text, Does.Contain("Will the network halt?"));
-        Assert.That(output, Does.StartWith("Warning: even one restart").And.Contain("Blanks to fill in"));
-        Assert.That(chat.IndexOf("Who does what?", StringComparison.Ordinal), Is.Positive.And.LessThan(
-            chat.IndexOf(StallSteps.Heading, StringComparison.Ordinal)));
-        Assert.That(output.IndexOf("Runbook: ", StringComparison.Ordinal), Is.Positive.And.LessThan(
-            output.IndexOf("Simulation report: ", StringComparison.Ordinal)));
-        Assert.That(File.ReadAllLines(files.PathOf("results/nodes-rolling.yaml"))[0], Does.StartWith("# Written by: ")
-            .And.EndWith(" --strategy rolling --window 1m --seeds 1"));
-        Assert.That(page, Does.Not.Match(@"<script|<img|<link|src=|https?:(?!//(localhost:|developers\.flow\.com/))"),
-            "it loads nothing and runs nothing");
-
-        using StringWriter progress = new();
-        Assert.That(Brief(files, progress, options), Is.EqualTo((ExitCode.Ok, output, "")));
-        Assert.That(progress.ToString(), Does.Contain("\n0 runs simulated, 4 cached; "));
-        Assert.That(File.ReadAllText(files.PathOf("results/nodes-rolling/brief.html")), Is.EqualTo(page));
     }
 
     [TestCase("c3,consensus,100,us-west-2,c,v0.49.0", "c3,consensus,100,us-west-2,c,latest",
@@ -101,20 +67,20 @@ public sealed class BriefTests
         Assert.That(Directory.Exists(files.PathOf("results")), Is.False, "nothing was written");
     }
 
-    [Test, Long]
+    [Test]
     public void The_bootstrap_configuration_of_flow_go_is_a_node_list()
     {
         string list = Without("c2 c3 c4 l1 l2 l3 e3 v4");
         IEnumerable<string> nodes = list.Split('\n').Skip(1).Select((line, i) => FormattableString.Invariant(
             $$"""{ "Role": "{{line.Split(',')[1]}}", "Address": "10.0.0.{{i}}:3569", "Weight": 100 }"""));
         using Written files = new Written().With("nodes.csv", $"[{string.Join(",\n", nodes)}]");
-        string[] options = [.. LowLoad, "--strategy", "rolling", "--window", "1m", "--seeds", "1"];
+        string[] options = ["--strategy", "rolling"];
 
         Assert.That(Brief(files, options).Error, Does.Contain("give one for all nodes with --from"));
         Assert.That(Brief(files, [.. options, "--from", "latest"]).Error, Does.Contain("--from: 'latest' is not"));
-        Assert.That(Brief(files, [.. options, "--from", "0.49.0"]).Code, Is.EqualTo(ExitCode.Ok));
-        Assert.That(File.ReadAllText(files.PathOf("results/nodes-rolling/brief.html")),
-            Does.Contain("10.0.0.7:3569").And.Contain("0.49.0"));
+        TestedPlan plan = files.ResultOf(files.ReadOptions([.. options, "--from", "0.49.0"])).Plan;
+        Assert.That(plan.Nodes.Select(node => node.Name), Has.Member("10.0.0.7:3569"));
+        Assert.That(plan.Old.Version!.ToString(), Is.EqualTo("0.49.0"));
     }
 
     [Test]
@@ -125,91 +91,6 @@ public sealed class BriefTests
             "2999-01-13 13:00");
         Assert.That((code, error), Is.EqualTo((ExitCode.BadInput, "--epoch-ends: the epoch ends before the upgrade "
             + "(--at); give the end of the epoch in which the upgrade takes place\n")));
-    }
-
-    /// <summary>The mainnet of the documentation, by a strategy, in half an hour from two in the afternoon.</summary>
-    private static IReadOnlyList<(string Name, string Text)> ChecksOf(
-        string strategy, int epochEndsAt, string takenOver = "foundation")
-    {
-        string list = Path.Combine(SchemaTests.Repository(), "docs", "examples", "next-upgrade.csv");
-        using Written files = new Written()
-            .With("nodes.csv", File.ReadAllText(list).Replace(takenOver, "foundation", StringComparison.Ordinal));
-        DateTime day = new(2027, 1, 13);
-        RunbookRequest order = new(Inventory.Read(files.PathOf("nodes.csv"), "0.50.0"), Named(strategy),
-            SimDuration.FromSeconds(1800), day.AddHours(14), null, "mainnet-2025", 1);
-        order = order with { Epoch = EpochAhead.FromEnd(day.AddHours(epochEndsAt), order.ProfileLengths) };
-        return new Preparations(order, order.Clusters).Warnings;
-    }
-
-    [Test]
-    public void Checks_name_operators_and_nodes()
-    {
-        string text = string.Join('\n', ChecksOf("rolling", 22).Select(check => check.Text));
-        Assert.That(text, Does.Contain("collection-022 (foundation) and consensus-050 (foundation) run a version older")
-            .And.Contain("foundation runs 4 of 7.")
-            .And.Contain("from 2027-01-13 14:00 to 16:00, and the epoch ends on 2027-01-13 22:00. About 94 of 94 ")
-            .And.Contain("Start the upgrade after 16:00, and only once the epoch phase is 'committed'"));
-        Assert.That(ChecksOf("hcu", 22, "operator-01").Select(check => check.Text),
-            Has.Some.Contain("may have at most 2 verification nodes offline at a time"));
-        Assert.That(string.Join('\n', ChecksOf("rolling", 24).Select(check => check.Text)), Does.Contain(
-            "from 2027-01-13 16:00 to 18:00, and the epoch ends on 2027-01-14 00:00. The plan restarts no consensus"));
-    }
-
-    /// <summary>A longer window makes an HCU halt more often, and batches keep every chunk's verifier.</summary>
-    [TestCase("hcu"), TestCase("protocol-version")]
-    public void Verifiers_call_for_no_longer_window(string strategy) =>
-        Assert.That(ChecksOf(strategy, 24).Select(check => check.Name), Has.None.EqualTo("Short window"));
-
-    /// <summary>With 30 % of the consensus nodes without a key the next epoch cannot begin, whatever runs say.
-    /// </summary>
-    [Test]
-    public void Small_networks_and_lost_keys_are_said()
-    {
-        using Written files = new Written().With("nodes.csv", Nodes);
-        DateTime at = new(2027, 1, 13, 14, 0, 0);
-        RunbookRequest order = new(Inventory.Read(files.PathOf("nodes.csv"), "0.50.0"), Named("rolling"),
-            SimDuration.FromSeconds(1800), at, null, "mainnet-2025", 1);
-        Preparations Ending(double hours) => new(
-            order with { Epoch = EpochAhead.FromEnd(at.AddHours(hours), order.ProfileLengths) }, clusters: 4);
-        Preparations lost = Ending(8);
-        Assert.That(lost.DkgFailureWarning, Does.StartWith("The DKG fails: about 4 of 4 consensus nodes restart"));
-        Assert
-            .That((Ending(24).DkgFailureWarning, Ending(8.4).DkgFailureWarning, Ending(8.3).DkgFailureWarning is null),
-            Is.EqualTo(((string?)null, (string?)null, false)), "keys are made in the last 6 or 12 of 30 minutes");
-        string all = StopText.Warning(order) + string.Join('\n', lost.Warnings) + string.Join('\n', new Preparations(
-            order with { Strategy = Named("hcu") }, 4).Warnings);
-        Assert.That(all, Does.Contain("It has 4 collection nodes, and needs 7 to spare one.")
-            .And.Not.Contain("at most 0").And.Not.Contain("Infinity").And.Not.Contain("∞"));
-    }
-
-    /// <summary>Runs are known by what their blocks did: seconds without new ones, or −1 if they never came back,
-    /// and −2 if seals did not.</summary>
-    [TestCase("0 0", false, "No, if all goes as planned. Finalization never stalled in 2 runs; rare halts may have "
-        + "been missed.")]
-    [TestCase("184 184", false, "It stalls, but resumes. Finalization stalls for 3 min 10 s (median), then resumes.")]
-    [TestCase("0 184", false, "It may stall, but resumes. In 1 of 2 runs finalization stalled for up to 3 min "
-        + "10 s, then resumed.")]
-    [TestCase("0 -1", false, "Possibly, and without recovering. In 1 of 2 runs finalization halted and had not resumed "
-        + "by the end.")]
-    [TestCase("0 -2", false, "Finalization stays live, but sealing may halt. In 1 of 2 runs sealing halted and had not "
-        + "resumed by the end. Finalization never stalled in 2 runs; rare halts may have been missed.")]
-    [TestCase("2390 2390", true, "Yes, as planned: no new blocks for about 40 min.")]
-    [TestCase("2390 -1", true, "Yes, and it may not recover from the planned stop. In 1 of 2 runs finalization halted "
-        + "and had not resumed by the end.")]
-    public void Every_standstill_counts_in_the_first_answer(string runs, bool isStop, string answer)
-    {
-        RunbookResult planned = new(new RunbookScenario("as-planned", "") { Length = SimDuration.Zero },
-            [.. runs.Split(' ').Select(run => double.Parse(run, CultureInfo.InvariantCulture)).Select(lost =>
-                new Measurement(new RunKey("s", "a", 1),
-                    [new MetricValue(DivergenceMetrics.FinalityDowntime.Name, Math.Max(0, lost))],
-                    new DurationHistogram(), new ViewSeries(1, []))
-                {
-                    Halted = lost is -1 ? new Halt(SimTime.Zero, null) : null,
-                    UnsealedSince = lost is -2 ? SimTime.Zero : null,
-                })]);
-        Assert.That(new HaltAnswer(planned, isStop, null).Text, Is.EqualTo(answer));
-        Assert.That(new HaltAnswer(planned, isStop, "Yes, when the epoch ends.").Text,
-            Does.StartWith("Yes, when the epoch ends."));
     }
 
     [TestCase("--strategy", "hcuu",
@@ -227,7 +108,7 @@ public sealed class BriefTests
     [TestCase("--chunks-affected", "101%", "--chunks-affected: ")]
     [TestCase("--replay-log", "none.log", "--replay-log: there is no file 'none.log'")]
     [TestCase("--emergency-sealing", "of", "--emergency-sealing: 'of' is neither on nor off")]
-    [TestCase("--load-state", "20m", "--load-state does not apply to --strategy hcu")]
+    [TestCase("--load-state", "2h", "--load-state: 2h is out of range; allowed: 1s to 1h")]
     [TestCase("--find-share", "1%", "--find-share sets the soak of execution nodes")]
     [TestCase("--height", "x", "--height: 'x' is not a whole number")]
     [TestCase("--profile", "mainnet-2024", "--profile: 'mainnet-2024' is not a built-in profile with all five roles; ")]
@@ -250,38 +131,26 @@ public sealed class BriefTests
                 StringComparison.Ordinal);
         using Written files = new Written().With("nodes.csv", changed);
         RunbookRequest order = new(Inventory.Read(files.PathOf("nodes.csv"), "0.50.0"), StrategyRunbook.All[0],
-            SimDuration.FromSeconds(60), null, null, "mainnet-2025", 1);
-        files.With("s.yaml", RunbookScenario.FileOf(order, "flowsim brief", "nodes.csv",
-                order.Strategy.Rehearsals(order)));
-        RunSpec spec = Plan.Of(files.Load())[0].Spec;
+            SimDuration.FromSeconds(60), "mainnet-2025", 1);
+        RunSpec spec = Plan.Of(files.WritePlan(order))[0].Spec;
         string[] runs = [.. spec.Nodes.Select((node, i) =>
             $"{node.Name} {spec.Upgrade!.Images[spec.Upgrade.Initial[i]].Version}")];
         Assert.That(runs, Has.Exactly(1).EqualTo("l1 0.49.0").And.Exactly(1).EqualTo("l4 0.48.0")
             .And.Exactly(14).EndsWith(" 0.50.0"));
     }
 
-    /// <summary>Of 84 verification nodes three draws are all late with a chance of C(k, 3) / C(84, 3), at 5 chunks a
-    /// second. Three late ones are met after 5.3 hours on average.</summary>
     [Test]
     public void Who_may_be_late_follows_from_quorums_and_draws()
     {
         string list = File.ReadAllText(Path.Combine(SchemaTests.Repository(), "docs", "examples", "next-upgrade.csv"));
         using Written files = new Written().With("nodes.csv", list);
         RunbookRequest order = new(Inventory.Read(files.PathOf("nodes.csv"), "0.50.0"), Named("protocol-version"),
-            SimDuration.FromSeconds(14 * 86_400), null, null, "mainnet-2025", 1);
-        LateNodes ready = new(order, order.Clusters);
+            SimDuration.FromSeconds(14 * 86_400), "mainnet-2025", 1);
+        LateNodes ready = new(order);
         Assert.That(((Role[])[Role.Consensus, Role.Execution, Role.Verification]).Select(ready.MaxOutdated),
             Is.EqualTo((int[])[14, 5, 2]));
         Assert.That(ready.MaxOutdated(Role.Collection), Is.InRange(6, 15), "between 15% of one cluster and of three");
-        Assert.That(ready.Section.Table.Single(row => row[0] is "Verification")[^1],
-            Is.EqualTo("Sealing halts within 5 h 18 min on average"));
         Assert.That(ready.Verdict, Does.StartWith("No. First "));
-
-        // The height asks less: a late verification node refuses only what the new rules change.
-        LateNodes height = new(order with { Strategy = Named("hcu") }, order.Clusters);
-        Assert.That(height.MaxOutdated(Role.Verification), Is.InRange(20, 30));
-        Assert.That(height.Section.Table.Single(row => row[0] is "Verification")[2], Is.EqualTo("2"),
-            "any three halt sealing in the end");
     }
 
     /// <summary>A saved protocol state tells of the epoch that the upgrade falls into, if that is a later one, too.
@@ -323,7 +192,7 @@ public sealed class BriefTests
         [
             (done, "No. First upgrade 1 more collection node."),
             (done.Replace("0.48.0", "0.50.0", StringComparison.Ordinal),
-                "Yes, after the last check. All nodes are upgraded."),
+                "Yes. All nodes are upgraded."),
             (done.Replace("0.48.0", "0.50.0", StringComparison.Ordinal)
                 .Replace("c1,consensus,100,us-east-1,a,0.50.0", "c1,consensus,100,us-east-1,a,0.49.0",
                     StringComparison.Ordinal), "No. First upgrade 1 more consensus node."),
@@ -338,8 +207,8 @@ public sealed class BriefTests
         {
             using Written files = new Written().With("nodes.csv", list);
             RunbookRequest order = new(Inventory.Read(files.PathOf("nodes.csv"), "0.50.0"), Named("protocol-version"),
-                SimDuration.FromSeconds(14 * 86_400), null, null, "mainnet-2025", 1);
-            Assert.That(new LateNodes(order, order.Clusters).Verdict, Is.EqualTo(verdict));
+                SimDuration.FromSeconds(14 * 86_400), "mainnet-2025", 1);
+            Assert.That(new LateNodes(order).Verdict, Is.EqualTo(verdict));
         }
     }
 
@@ -348,53 +217,19 @@ public sealed class BriefTests
     {
         SimDuration minute = SimDuration.FromSeconds(60);
         Clock day = new("the height", new DateTime(2027, 1, 13, 14, 0, 0)), any = new("the height", null);
-        Assert.That(day.Phrase(SimDuration.Zero - minute, minute), Is.EqualTo("from 13:59 to 14:01"));
-        Assert.That(any.Phrase(SimDuration.Zero - minute, minute),
-            Is.EqualTo("from 1 min before the height to 1 min after it"));
+        Assert.That((day.Phrase(SimDuration.Zero - minute), any.Phrase(SimDuration.Zero - minute)),
+            Is.EqualTo(("at 13:59", "1 min before the height")));
         Assert.That(day.Phrase(SimDuration.FromSeconds(3 * 86_400)), Is.EqualTo("at 2027-01-16 14:00"));
         Assert.That((day.Phrase(SimDuration.Zero), any.Phrase(SimDuration.Zero), any.Phrase(minute)),
             Is.EqualTo(("at 14:00", "at the height", "1 min after the height")));
     }
 
-    [Test, Long]
-    public void A_chosen_procedure_is_not_compared_and_its_page_survives_an_interrupted_repeat()
-    {
-        using Written files = new Written().With("nodes.csv", Without("l1 l2 l3"));
-        string[] options =
-            [.. LowLoad, "--strategy", "hcu", "--procedure", "at-height", "--window", "1m", "--seeds", "1"];
-        (int code, string output, string error) = Brief(files, options);
-        Assert.That((code, error), Is.EqualTo((ExitCode.Ok, "")));
-        Assert.That(output, Does.Not.Contain("Comparison").And.Contain("Will the network halt? It can."));
-        string path = files.PathOf("results/nodes-hcu/brief.md"), page = File.ReadAllText(path);
-        Assert.That(page, Does.Not.Contain("To be determined"));
-        Assert.That(File.ReadAllText(files.PathOf("results/nodes-hcu/brief-evidence.md")),
-            Does.Contain("'at-height' was set with"));
-        Assert.That(page[..page.IndexOf("Who does what?", StringComparison.Ordinal)],
-            Does.Match(@"network halt.* halts in about [0-9.]+ % .*critical chunks in 4 runs")
-                .And.Match("Expected downtime:.* Sealing is delayed for .* per upgrade")
-                .And.Match("have a ledger service.*; for 1[0-9] min if they have the script but no ledger service")
-                .And.Contain("After about 5 min without a seal").And.Not.Contain(Headlines.IncorrectSealLabel));
-
-        RunbookRequest order = new(Inventory.Read(files.PathOf("nodes.csv"), "0.50.0"), Named("hcu"),
-            SimDuration.FromSeconds(60), null, null, "mainnet-2025", 1);
-        RunOptions run = new(files.PathOf("nodes.csv"), new(null, null, null), files.PathOf("results"), 1, false, true);
-        Assert.That(new BriefCommand(order, run, TextWriter.Null, TextWriter.Null, null)
-            .Run("flowsim brief", new CancellationToken(canceled: true)), Is.EqualTo(ExitCode.Interrupted));
-        Assert.That(File.ReadAllText(path), Is.EqualTo(page));
-        Assert.That(files.PathOf("results/nodes-hcu/brief-draft.md"), Does.Exist);
-        Brief(files, options);
-        Assert.That(files.PathOf("results/nodes-hcu/brief-draft.md"), Does.Not.Exist);
-    }
-
-    private static (int Code, string Output, string Error) Brief(Written files, params string[] more) =>
-        Brief(files, TextWriter.Null, more);
-
-    private static (int Code, string Output, string Error) Brief(Written files, TextWriter progress, string[] more)
+    private static (int Code, string Output, string Error) Brief(Written files, params string[] more)
     {
         using StringWriter output = new();
         using StringWriter error = new();
         int code = CommandLine.Run(["brief", files.PathOf("nodes.csv"), "--to", "0.50.0", "--workers", "1",
-            "--out", files.PathOf("results"), .. more], output, error, null, new ProgressOutput(progress, false));
+            "--out", files.PathOf("results"), .. more], output, error);
         return (code, output.ToString(), error.ToString());
     }
 }

@@ -1,31 +1,38 @@
 namespace FlowSim.Tests.Scenarios;
 
-/// <summary>What a runbook says about restarts near a DKG.</summary>
+/// <summary>What a runbook says about an upgrade near a DKG, which runs from 8 h to 6 h before the epoch's end.
+/// </summary>
 public sealed class BriefTimingTests
 {
-    [Test]
-    public void The_timing_agrees_with_the_schedule_of_restarts()
+    private static readonly DateTime At = new(2027, 1, 13, 14, 0, 0);
+
+    [TestCase(24, false), TestCase(11, true), TestCase(7.5, true), TestCase(6, true), TestCase(5.5, true)]
+    [TestCase(1, false)]
+    public void An_upgrade_in_or_shortly_before_the_DKG_gets_a_warning(double hoursToEpochEnd, bool warns)
     {
-        DateTime at = new(2027, 1, 13, 14, 0, 0);
-        Preparations soon = Of(1_800, at.AddHours(8.75)), spanning = Of(14 * 86_400, at.AddDays(7));
-        // The collection nodes outlast the window.
-        DateTime latest = at.AddMinutes(45).AddSeconds(-OrderOf(1_800).Plan.End.TotalSeconds)
-            .AddSeconds(-ProcedureStudy.MainnetHaltLength.TotalSeconds);
-        Assert.That(soon.RepairInDkgWarning, Does.Contain(FormattableString.Invariant(
-            $"Reschedule the upgrade to start before {latest:yyyy-MM-dd HH:mm}, or once the epoch phase")));
-        Assert.That(soon.RestartsInDkgWarning, Is.Null);
-        Assert.That(spanning.RestartsInDkgWarning, Does.StartWith(
-            "Restart no consensus node during the DKG, which runs from 2027-01-20 06:00 to 08:00 and 2027-01-27"));
+        using RunbookFleet fleet = new("hcu", 1, [4, 1, 3, 3, 1]);
+        Assert.That(NoteOf(fleet, hoursToEpochEnd),
+            Does.Match(warns ? "'committed'. A repair could .* Reschedule.$" : "^The plan avoids it"));
+    }
 
-        RunbookRequest OrderOf(int window) => new(
-            Inventory.Read(Path.Combine(SchemaTests.Repository(), "docs", "examples", "next-upgrade.csv"), "0.50.0"),
-            new NodeByNode(), SimDuration.FromSeconds(window), at, null, "mainnet-2025", 1);
+    /// <summary>The two restarts are spread over half an hour.</summary>
+    [Test, Long]
+    public void The_warning_follows_the_restarts_of_the_run()
+    {
+        using RunbookFleet fleet = new("rolling", 30, [7, 1, 2, 3, 1],
+            edit: row => row[..11] is "consensus-0" or "consensus-1" ? row : row.Replace("0.49.0", "0.50.0"));
+        fleet.Order = fleet.Order with { Profile = "mainnet-2026" };
+        Measurement run = fleet.Run(fleet.Scenario).Run;
+        Assert.That(NoteOf(fleet, 8.1, run), Does.StartWith("It runs from 2027-01-13 14:06 to 16:06")
+            .And.Contain("The plan restarts consensus nodes then. If 30% of the consensus nodes restart in it"));
+        Assert.That(NoteOf(fleet, 9, run), Does.Contain("A repair could restart all consensus nodes then"));
+        Assert.That(NoteOf(fleet, 24, run), Does.StartWith("The plan avoids it"));
+    }
 
-        Preparations Of(int window, DateTime epochEnd)
-        {
-            RunbookRequest request = OrderOf(window);
-            return new Preparations(request with { Epoch = EpochAhead.FromEnd(epochEnd, request.ProfileLengths) },
-                request.Clusters);
-        }
+    private static string NoteOf(RunbookFleet fleet, double hoursToEpochEnd, params Measurement[] runs)
+    {
+        EpochAhead epoch = EpochAhead.FromEnd(At.AddHours(hoursToEpochEnd), fleet.Order.ProfileLengths);
+        fleet.Order = fleet.Order with { Occasion = fleet.Order.Occasion with { At = At, Epoch = epoch } };
+        return fleet.SheetAfter(runs).Notes("DKG").Single();
     }
 }

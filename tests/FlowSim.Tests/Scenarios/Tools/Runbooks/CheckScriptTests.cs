@@ -9,8 +9,8 @@ namespace FlowSim.Tests.Scenarios;
 [Platform("Linux,MacOsX")]
 public sealed class CheckScriptTests
 {
-    private const string Failing = $"3 LAGGING: the node {NodeScripts.NotVotingPhrase}";
-    private const string Unapproved = $"3 LAGGING: the node {NodeScripts.UnapprovedPhrase}";
+    private const string Failing = $"3 LAGGING: the node {ScriptWords.NotVotingPhrase}";
+    private const string Unapproved = $"3 LAGGING: the node {ScriptWords.UnapprovedPhrase}";
 
     private const string SaveAndRestore =
         "settings $NODE > settings.sh && curl -s --noproxy '*' -d restart $NODE && sh settings.sh";
@@ -48,7 +48,7 @@ public sealed class CheckScriptTests
     public async Task The_log_decides_on_unapproved_chunks(int perPoll, int busyWith, int all) => Assert.That(
         await new ScriptedNode(Role.Verification) { Rejects = perPoll, Unapproved = _ => busyWith }.Check(),
         Does.StartWith(Invariant($"{Unapproved} ({all}). Search its log")).And.Contain("'chunk fault'")
-            .And.Contain("neither, the node counts as HEALTHY").And.Not.Contain(NodeScripts.NotVotingPhrase));
+            .And.Contain("neither, the node counts as HEALTHY").And.Not.Contain(ScriptWords.NotVotingPhrase));
 
     /// <summary>A verifier that hangs in its chunks logs no fault.</summary>
     [Test]
@@ -97,14 +97,14 @@ public sealed class CheckScriptTests
             new(Role.Consensus) { Works = 0, Finalizes = 3 },
         ];
         foreach (ScriptedNode node in nodes)
-            Assert.That(await node.Check(), Does.StartWith("3 LAGGING").And.Not.Contain(NodeScripts.NotVotingPhrase));
+            Assert.That(await node.Check(), Does.StartWith("3 LAGGING").And.Not.Contain(ScriptWords.NotVotingPhrase));
     }
 
     [TestCase(Role.Consensus, "0 HEALTHY"), TestCase(Role.Verification, "0 HEALTHY")]
     [TestCase(Role.Execution, "1 DIVERGED")]
     public async Task A_node_without_weight_need_not_work_but_must_not_diverge(Role role, string answer) => Assert.That(
         await new ScriptedNode(role) { Works = 0, DivergesAt = FirstSealed }
-            .Check($"state $NODE $NODE/metrics {NodeScripts.ChainOnly}"), Does.StartWith(answer));
+            .Check($"state $NODE $NODE/metrics {ScriptWords.ChainOnly}"), Does.StartWith(answer));
 
     [Test]
     public async Task The_details_are_as_new_as_the_answer() => Assert.That(

@@ -95,10 +95,10 @@ internal sealed class CheckingOperators : IProbe, IDisposable
         public bool IsHealthy => Answer.StartsWith("HEALTHY", StringComparison.Ordinal)
             || (Answer.Contains("counts as HEALTHY", StringComparison.Ordinal) && !HasRejected);
 
-        public bool AsksForLog => Answer.Contains(NodeScripts.UnapprovedPhrase, StringComparison.Ordinal);
+        public bool AsksForLog => Answer.Contains(ScriptWords.UnapprovedPhrase, StringComparison.Ordinal);
 
         /// <summary>Whether the runbook says to call, and not to repeat the check.</summary>
-        public bool Stops => Answer.Contains(NodeScripts.NotVotingPhrase, StringComparison.Ordinal)
+        public bool Stops => Answer.Contains(ScriptWords.NotVotingPhrase, StringComparison.Ordinal)
             || (AsksForLog && HasRejected)
             || !(IsHealthy || Answer.StartsWith("LAGGING", StringComparison.Ordinal));
     }

@@ -1,4 +1,3 @@
-using System.Text.RegularExpressions;
 using FlowSim.Tests.Upgrades;
 
 namespace FlowSim.Tests.Scenarios;
@@ -16,17 +15,10 @@ public sealed class ChecklistTests
         SheetStep[] steps = [.. sheet.Steps()];
         Assert.That(steps.SelectMany(step => (string[])[step.Who, step.Action, step.Expected, step.Otherwise]),
             Has.None.Empty);
-        Assert.That(
-            steps.Select(step => step.Command)
-                .Where(command => command is NodeScripts.SaveSettingsCommand or "sh settings.sh"),
-            Is.EqualTo([NodeScripts.SaveSettingsCommand, "sh settings.sh"]));
-        Assert.That(steps.Where(step => step.Expected.StartsWith("HEALTHY", StringComparison.Ordinal))
-            .Select(step => step.Command), Has.All.EqualTo(NodeScripts.StateCommand));
-        string[] places = [.. steps.Select(step => step.Name), .. sheet.Parts.Select(part => part.Question)];
-        Assert.That(places, Is.Unique);
-        Assert.That(steps.SelectMany(step => Regex.Matches(step.Text, "(?<=([Gg]o to|Order|have|until) ')[^']+"))
-            .Select(match => match.Value).Except(places), Is.Empty);
-        Assert.That(sheet.Parts.Select(part => part.Answer), Has.One.Contains("no real node has run it"));
+        Assert.That(steps.Select(step => step.Command), Has.One.EqualTo(NodeScripts.SaveSettingsCommand));
+        Assert.That(sheet.Parts[^1].Answer, Does.Contain("'sh settings.sh'"));
+        Assert.That(sheet.Step(PreparationSteps.WatchStep).Command, Is.EqualTo(NodeScripts.StateCommand));
+        Assert.That(sheet.Markdown().Split("\n\n")[1], Does.Contain("This runbook is a draft"));
     }
 
     [Test]
@@ -39,17 +31,14 @@ public sealed class ChecklistTests
 
     /// <summary>flow-go ignores a root snapshot if its database has a state. A downgrade first chooses the root state.
     /// </summary>
-    [TestCase("0.49.0", ""), TestCase("0.51.0",
-        "Check every execution node, Fetch the tool, Check the older version, Choose the root state")]
+    [TestCase("0.49.0", "Replay sealed blocks, Spork"), TestCase("0.51.0", "Find diverged nodes, Spork")]
     public void A_spork_needs_an_empty_database_and_leaves_the_steps_to_the_guide(string version, string steps)
     {
         using RunbookFleet fleet = FleetOn("spork", version);
         Sheet sheet = fleet.Sheet;
-        using StringWriter markdown = new();
-        SheetText.Write(markdown, sheet);
         Assert.That(string.Join(", ", sheet.Steps().Select(step => step.Name)), Is.EqualTo(steps));
-        Assert.That(markdown.ToString(), Does.Contain("This runbook is a draft").And.Contain("needs an empty database")
-            .And.Contain(" https://developers.flow.com/protocol/node-ops/node-operation/network-upgrade\n"));
+        Assert.That(sheet.Step("Spork").Text,
+            Does.Contain("began with an empty database").And.Contain(UpgradeSteps.SporkGuide));
     }
 
     /// <summary>The epoch's DKG begins an hour after the spork.</summary>
@@ -59,85 +48,36 @@ public sealed class ChecklistTests
         using RunbookFleet fleet = FleetOn("spork", version);
         DateTime at = new(2999, 1, 13, 14, 0, 0, DateTimeKind.Utc);
         EpochAhead epoch = new(at.AddHours(1), at.AddHours(3), at.AddHours(9));
-        if (isDated) fleet.Order = fleet.Order with { At = at, Epoch = epoch };
-        using StringWriter markdown = new();
-        SheetText.Write(markdown, fleet.Sheet);
-        Assert.That(markdown.ToString(), Does.Not.Match("DKG|Live settings|Reinstalling|backups|open the data")
+        if (isDated) fleet.Order = fleet.Order with { Occasion = fleet.Order.Occasion with { At = at, Epoch = epoch } };
+        Assert.That(fleet.Sheet.Markdown(), Does.Not.Match("DKG|live settings|Back up")
             .And.Contain(isDated ? "Stop at 14:00." : "Stop at the announced time.")
-            .And.Contain("Have operators copy them first").And.Contain("copy the node's data before you clear it"));
+            .And.Contain("if operators copied their data").And.Contain("copy the node's data before you clear it"));
     }
 
     /// <summary>A run that ends while the network waits for an operator would count as a halt.</summary>
-    [TestCase("as-planned"), TestCase("slow-operators")]
-    public void A_simulated_spork_outlasts_its_slowest_operators(string scenario)
+    [Test]
+    public void A_simulated_spork_outlasts_its_slowest_operators()
     {
         using RunbookFleet fleet = FleetOn("spork", "0.49.0");
-        RunbookScenario rehearsal = fleet.Scenario(scenario);
+        RunbookScenario rehearsal = fleet.Scenario;
         UpgradeSpec upgrade = fleet.Planned(rehearsal).Spec.Upgrade!;
         SimDuration delay = new(upgrade.Operators.SwapDelay.Value(ulong.MaxValue / 1_000 * 999));
         SimTime lastStart = upgrade.Strategy.Spork!.At + upgrade.Strategy.Spork.Preparation + delay;
         Assert.That((SimTime.Zero + rehearsal.Length - lastStart).TotalSeconds, Is.GreaterThan(290));
     }
 
-    [Test]
-    public void A_spork_gives_its_longest_downtime_beside_the_median() => Assert.That(
-        HaltAnswer.DescribePlannedStop([1200, 2400, 1200]),
-        Does.EndWith("for about 20 min (median), and for 40 min in the slowest of 3 runs."));
-
-    [Test]
-    public void A_cause_is_given_for_all_runs_only_if_they_share_it([Values] bool isShared)
-    {
-        Measurement run = new(new RunKey("s", "a", 1), [], new DurationHistogram(), new ViewSeries(1, []));
-        StallCause other = isShared ? StallCause.LostQuorum : StallCause.NotIdentified;
-        SharedSymptom stalls = new(SymptomKind.CollectionStall,
-            [Stall(200, StallCause.LostQuorum), Stall(100, other)], 2);
-
-        Assert.That(SymptomSentences.Clause(stalls),
-            Does.EndWith(isShared ? "(cause: a lost quorum)" : "(cause in the worst run: a lost quorum)"));
-
-        RunSymptom Stall(double seconds, StallCause cause) =>
-            new(SymptomKind.CollectionStall, run, new CensoredValue(seconds, CensoringKind.None))
-            { Cause = new(cause, 0, []) };
-    }
-
     [Test, Long]
-    public void A_spork_warns_of_unsealed_transactions_but_not_of_its_planned_stop()
+    public void A_spork_warns_of_lost_transactions_and_its_planned_stop_is_no_halt()
     {
         using RunbookFleet fleet = new("spork", 5, [4, 1, 2, 3, 1]);
         fleet.Order = fleet.Order with { StateLoadTime = SimDuration.FromSeconds(1200) };
-        RunbookResult planned = fleet.Run(fleet.Scenario()).Outcome;
-
-        Assert.That(planned.FinalizationStallSeconds.Single(), Is.GreaterThan(60));
-        Assert.That(new BriefVerdict(fleet.Order, [planned]).Text,
-            Does.Contain("no new blocks for about").And.Not.Contain("finalization stalled")
-                .And.Contain("of transactions were not sealed"));
-    }
-
-    /// <summary>The old chain is HEALTHY too.</summary>
-    [Test]
-    public void The_script_does_not_confirm_the_spork_of_a_repair()
-    {
-        using RunbookFleet fleet = FleetOn("rolling", "0.49.0");
-        Assert.That(fleet.Sheet.Step("Spork").Text,
-            Does.Not.Match("HEALTHY|check-node").And.Contain(BySpork.SuccessCheck));
-    }
-
-    [Test]
-    public void A_downgrade_in_a_stall_leads_to_a_rollback()
-    {
-        using RunbookFleet fleet = FleetOn("rolling", "0.51.0");
-        Sheet sheet = fleet.Sheet;
-        Assert.That(sheet.Step("Judge the reports").Otherwise,
-            Does.StartWith($"If nodes print STALLED or STUCK, reinstall nothing, and go to '{StallSteps.Heading}'"));
-        Assert.That(sheet.Parts.SelectMany(part => part.Table)
-                .Single(row => row[0].Contains("DISAGREES"))[1],
-            Does.EndWith("After a stall: roll back, re-verify, clear the fork, re-execute and finish."));
-        Assert.That(sheet.Step("Roll back: stop").Action, Does.Contain("In a stall, also stop all that ran 0.51.0"));
+        Assert.That(fleet.SheetAfter(fleet.Run(fleet.Scenario).Run).Lead,
+            Does.StartWith("As planned").And.Contain("without finalization").And.Contain("transactions"));
     }
 
     /// <summary>Two of three nodes diverge at a block, which stays unsealed as verifiers reject it.</summary>
     [TestCase(false), TestCase(true), Long]
-    public void Those_steps_end_the_stall_and_reinstalling_does_not(bool followsRunbook)
+    public void A_full_repair_ends_the_stall_and_reinstalling_does_not(bool followsRunbook)
     {
         const string Two = "of: { nodes: [execution-001, execution-002] }";
         RunbookWorld world = new(RunbookWorld.Script("duration: 6m",
@@ -148,11 +88,25 @@ public sealed class ChecklistTests
                 + $"], rollouts: [ {{ image: old, {Two}, from: 2m, window: 1m, max-offline: 34% }} ], operators: "
                 + "{ downtime: 10s, swap-delay: 10s }, "
                 + $"{(followsRunbook ? RunbookWorld.Quick : "recovery: none")} }}"));
-        Assert.That(RunbookResult.IsStuck(world.Measured), Is.EqualTo(!followsRunbook));
+        Assert.That(Harm.EndsHalted(world.Measured), Is.EqualTo(!followsRunbook));
         if (!followsRunbook) return;
-        Assert.That(world.Causes, Is.EqualTo([new FaultyVersion().Diagnosis]));
+        Assert.That(world.Causes, Is.EqualTo([IncidentCause.FaultyRelease]));
         Assert.That(Harm.IncorrectSeal.IsIn(world.Measured), Is.False);
         world.AssertRecovered();
+    }
+
+    /// <summary>All verifiers reject the chunks of one block.</summary>
+    [TestCase("", true), TestCase(", { act: verify-again, after: 20s }", false), Long]
+    public void Verifying_again_ends_the_stall_and_reinstalling_does_not(string step, bool isStuck)
+    {
+        RunbookWorld world = new(RunbookWorld.Script("duration: 4m",
+            "nodes: { consensus: 4, collection: 1, execution: 2, verification: 3, access: 1 }",
+            "pipeline: { workload: { rate: 0.5 }, switches: { required-construction-seal-approvals: 1 } }",
+            "upgrade: { images: [ { name: old, version: 0.49.0 }, { name: new, version: 0.50.0, bugs: [ { name: bug, "
+                + "chance: 1, from-height: 30, below-height: 31 } ] } ], initial: [ { image: new, of: { role: "
+                + "verification } } ], operators: { downtime: 10s, swap-delay: 5s }, recovery: [ { when: no-seal, "
+                + $"for: 30s, diagnosis: 1s, steps: [ {{ act: install, image: old }}{step} ] }} ] }}"));
+        Assert.That(Harm.EndsHalted(world.Measured), Is.EqualTo(isStuck));
     }
 
     private static RunbookFleet FleetOn(string strategy, string version) =>

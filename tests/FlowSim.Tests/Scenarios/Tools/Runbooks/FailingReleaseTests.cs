@@ -37,14 +37,14 @@ public sealed class FailingReleaseTests
     /// <summary>The nodes follow by synchronization. Three of them would halt finalization.</summary>
     [TestCaseSource(nameof(Seeds)), Long]
     public void A_consensus_node_that_cannot_read_proposals_stops_the_rollout(int seed) => Assert.That(
-        Stopped(Rollout(Deaf, "consensus", 7, 3, seed)).Single().Answer, Does.Contain(NodeScripts.NotVotingPhrase));
+        Stopped(Rollout(Deaf, "consensus", 7, 3, seed)).Single().Answer, Does.Contain(ScriptWords.NotVotingPhrase));
 
     private static List<CheckingOperators.Reading> Stopped(PlannedRun run)
     {
         using CheckingOperators operators = new(run.Spec) { Pause = SimDuration.FromSeconds(120) };
         Measurement measured = operators.Follow(run);
         TestContext.Out.WriteLine(Invariant($"{operators.Restarts} restarts\n{string.Join('\n', operators.Readings)}"));
-        Assert.That((operators.HaveStopped, RunbookResult.IsStuck(measured)), Is.EqualTo((true, false)));
+        Assert.That((operators.HaveStopped, Harm.EndsHalted(measured)), Is.EqualTo((true, false)));
         Assert.That(operators.Restarts, Is.LessThan(3));
         return operators.Readings;
     }

@@ -48,21 +48,21 @@ public sealed class OperatorNamesTests
     private static readonly (string Name, string File, int Line)[] OfBrief =
     [
         ("stop_height", "engine/execution/ingestion/stop/stop_control.go", 647),
-        ("old_stop", "engine/execution/ingestion/stop/stop_control.go", 305),
-        ("stopHeight", "engine/execution/ingestion/stop/stop_control.go", 311),
         ("util rollback-executed-height", RollbackTool, 27), ("--height", RollbackTool, 35),
         ("--chunk_data_pack_dir", RollbackTool, 41), ("--datadir", "cmd/util/cmd/common/flags.go", 11),
         ("util remove-execution-fork", "cmd/util/cmd/remove-execution-fork/cmd/root.go", 19),
-        ("without-netgo-without-adx", "Makefile", 23), ("--chunk-workers", "cmd/verification_builder.go", 83),
+        ("--chunk-workers", "cmd/verification_builder.go", 83),
         ("--admin-addr", "cmd/scaffold.go", 196), ("--loglevel", "cmd/scaffold.go", 175),
         ("run_command", "admin/README.md", 15), ("commandName", "admin/README.md", 15),
-        ("set-log-level", "cmd/scaffold.go", 2010), ("stop-at-height", "cmd/execution_builder.go", 198),
+        ("stop-at-height", "cmd/execution_builder.go", 198),
         ("--pause-execution", "cmd/execution_config.go", 132), ("--emergency-sealing-active", Consensus, 163),
         ("util find-inconsistent-result", "cmd/util/cmd/find-inconsistent-result/cmd.go", 26),
         ("util find-trie-root", TrieTool, 39), ("--execution-state-dir", TrieTool, 45), ("--root-hash", TrieTool, 49),
         ("--backup-dir", TrieTool, 56), ("--trim-as-latest-wal", TrieTool, 59),
         ("--triedir", "cmd/execution_config.go", 104), ("--chunk-data-pack-dir", "cmd/execution_config.go", 114),
         ("util read-badger commits", CommitsTool, 24), ("--block-id", CommitsTool, 19),
+        ("--required-construction-seal-approvals", Consensus, 162),
+        ("util verify-execution-result", "cmd/util/cmd/verify_execution_result/cmd.go", 35),
         ("--enable-storehouse", "cmd/execution_config.go", 156), ("--require-beacon-key", Consensus, 166),
         ("--help", "cmd/util/cmd/root.go", 63), ("flow-genesis-bootstrap", ".github/workflows/tools.yml", 65),
         ("execution_runtime_last_executed_block_height", "module/metrics/execution.go", 495),
@@ -164,30 +164,11 @@ public sealed class OperatorNamesTests
     [Test, Long]
     public void Brief_names_what_exists()
     {
-        using Written files = new();
-        using StringWriter text = new();
-        DateTime noon = new(2999, 1, 13, 12, 0, 0);
-        EpochAhead keys = new(noon.AddMinutes(2), noon.AddHours(2), noon.AddHours(8));
-        string list = File.ReadAllText(Path.Combine(SchemaTests.Repository(), "docs", "examples", "nodes.csv"))
-            .Replace("-without-adx", "-without-netgo-without-adx");
-        foreach ((StrategyRunbook strategy, string nodes, long window, EpochAhead? epoch) in
-            from runbook in StrategyRunbook.All
-            from nodes in (string[])[list, Regex.Replace(list, @"(?<=execution-1,.*)0\.49\.0", "0.50.0")]
-            from epoch in (EpochAhead?[])[null, keys, keys with { IsFallback = true }]
-            from window in epoch is null ? (long[])[600, 2 * 86_400] : [600]
-            select (runbook, nodes, window, epoch))
-        {
-            var inventory = Inventory.Read(files.With("nodes.csv", nodes).PathOf("nodes.csv"), "0.50.0");
-            RunbookRequest request = new(inventory, strategy.For(inventory), SimDuration.FromSeconds(window), noon,
-                epoch, "mainnet-2025", 1);
-            if (epoch is null) request = request with { Timing = VerifierTiming.Drain };
-            SheetText.Write(text, new BriefSheet(request, [])
-                .Make());
-        }
-
-        Assert.That(text.ToString(), Does.Contain("Upgraded too early").And.Contain("runs no DKG"));
-        Assert.That(text.ToString(), Does.Not.Match("(?<!localhost):9002"), "the admin port must stay local");
-        AssertListed(text.ToString(), "brief", OfBrief);
+        string text = string.Concat(RepairsPageTests.Runbooks().Select(sheet => sheet.Markdown()))
+            + NodeScripts.TextOf(NodeScripts.RepairsPage);
+        Assert.That(text, Does.Contain("Upgraded too early").And.Contain("Set the stop"));
+        Assert.That(text, Does.Not.Match("(?<!localhost):9002"), "the admin port must stay local");
+        AssertListed(text, "brief", OfBrief);
     }
 
     [Test]

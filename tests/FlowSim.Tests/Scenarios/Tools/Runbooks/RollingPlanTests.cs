@@ -6,8 +6,6 @@ namespace FlowSim.Tests.Scenarios;
 /// </summary>
 public sealed class RollingPlanTests
 {
-    private static readonly DateTime Morning = new(2999, 1, 13, 8, 0, 0);
-
     [TestCase("docs/divergence-study.md")]
     public void The_manual_quotes_the_plan(string page) => Assert.That(
         Regex.Replace(File.ReadAllText(Path.Combine(SchemaTests.Repository(), page)), @"\s+", " "),
@@ -33,55 +31,56 @@ public sealed class RollingPlanTests
         }
 
         Assert.That(request.Plan.End, Is.InRange(Minutes(470), Minutes(480)));
-        Assert.That(string.Concat(TurnsOf(request).Select(row => row[2])), Is.EqualTo("abcabca"));
+        Assert.That(string.Concat(TurnsOf(files.SheetOf(request))), Is.EqualTo("abcabca"));
     }
 
     /// <summary>At 2.5 chunks per second, 4/p chunks take 27 min for 0.1%, and 267 min for 0.01%.</summary>
-    [TestCase(480, 1_000, 27, "^A soak of 27 min .* 0.099 % ")]
-    [TestCase(480, 100_000, 5, "^A soak of 5 min .* 0.54 % ")]
-    [TestCase(120, 100, 27, "^2 h is too short to find a bug in 0.01 % .* window of 15 h 11 min.* 0.099 % ")]
-    [TestCase(10, 1_000, 5, "takes 52 min, not 10 min.* too short to find")]
+    [TestCase(480, 1_000, 27, "^With 98% probability, 27 min finds a bug in 0.099% .* uptime.$")]
+    [TestCase(480, 100_000, 5, "^With 98% probability, 5 min finds a bug in 0.54% .* uptime.$")]
+    [TestCase(120, 100, 27, "^With 98% .* 0.099% .* 0.01% needs a window of 15 h 11 min.$")]
+    [TestCase(10, 1_000, 5, "^Allow 52 min, not 10 min.* 0.1% needs a window of")]
     public void The_soak_follows_from_the_share_and_the_window(int window, long share, int soak, string said)
     {
         using Written files = new();
         RunbookRequest request = OrderOf(files, 3, window) with { BugShare = share };
         Assert.That(request.Plan.StepWithTurns!.Turns!.SoakPlan!.Soak, Is.EqualTo(Minutes(soak)));
-        Assert.That(string.Join(' ', BriefSheet.DescribeCoverage(request).Select(line => line.Text)), Does.Match(said));
+        Sheet sheet = files.SheetOf(request);
+        Assert.That(string.Join(' ', sheet.Notes("Window").Concat(sheet.Notes("Soak"))), Does.Match(said));
     }
 
-    [TestCase(30, 120, "as-planned"), TestCase(30, 0, "slow-starts"), TestCase(14 * 24 * 60, 0, "as-planned"), Long]
-    public void The_trace_keeps_the_printed_order_and_the_soak(int window, int loading, string scenario)
+    /// <summary>Verifiers go last only where seals wait for them.</summary>
+    [TestCase(30, 120, "as-planned", "mainnet-2025"), TestCase(30, 0, "slow-starts", "mainnet-2026")]
+    [TestCase(14 * 24 * 60, 0, "as-planned", "mainnet-2026"), Long]
+    public void The_trace_keeps_the_printed_order_and_the_soak(int window, int loading, string scenario, string profile)
     {
         using Written files = new();
-        RunbookRequest request = OrderOf(files, 3, window);
+        RunbookRequest request = OrderOf(files, 3, window) with { Profile = profile };
         if (loading > 0) request = request with { StateLoadTime = SimDuration.FromSeconds(loading) };
         RunSpec spec = RunOf(files, request, scenario).Spec;
         Restarts trace = new(spec);
         Simulation.Run(spec, [trace]);
-        (string Node, double Stop, double Start)[] turns = trace.Of(Role.Execution);
-        double soak = request.Plan.StepWithTurns!.Turns!.SoakPlan!.Soak.TotalSeconds / request.CompressionFactor;
-        Assert.That(request.CompressionFactor > 1, Is.EqualTo(window > 240));
-        Assert.That(turns.Select(turn => turn.Node), Is.EqualTo(TurnsOf(request).Select(row => row[1])));
-        Assert.That(trace.Of(Role.Verification), Has.Length.EqualTo(3));
-        double[] next = [.. turns.Skip(1).Select(turn => turn.Stop), trace.Of(Role.Verification)[0].Stop];
-        Assert.That(turns.Zip(next, (turn, stop) => stop - turn.Start), Has.All.GreaterThan(loading + soak));
-        if (loading == 0) return;
-        Assert.That(turns.Select(turn => Morning.AddSeconds(turn.Stop - turns[0].Stop)
-            .ToString("HH:mm", CultureInfo.InvariantCulture)), Is.EqualTo(TurnsOf(request).Select(row => row[3])));
+        var (turns, verifiers) = (trace.Of(Role.Execution), trace.Of(Role.Verification));
+        BriefResult result = files.ResultOf(request);
+        double soak = request.Plan.StepWithTurns!.Turns!.SoakPlan!.Soak.TotalSeconds / result.Plan.Compression;
+        Assert.That(result.Plan.Compression > 1, Is.EqualTo(window > 240));
+        Assert.That(turns.Select(turn => turn.Operator), Is.EqualTo(TurnsOf(BriefSheet.Of(result))));
+        Assert.That((turns.Length, verifiers.Length), Is.EqualTo((3, 3)));
+        Assert.That(turns.Zip(turns.Skip(1), (turn, next) => next.Stop - turn.Start),
+            Has.All.GreaterThan(loading + soak));
+        if (profile is "mainnet-2025") Assert.That(verifiers[0].Stop - turns[^1].Start, Is.GreaterThan(loading + soak));
+        else Assert.That(verifiers[^1].Start, Is.LessThan(turns[0].Stop));
     }
 
     /// <summary>The second bug strikes only the first node, and only during the second node's turn.</summary>
-    [TestCase(100, 1), TestCase(1_500, 2), Long]
+    [TestCase(100, 1), TestCase(800, 2), Long]
     public void A_result_that_differs_stops_the_rollout(int fromHeight, int upgraded)
     {
         using Written files = new();
-        RunbookRequest request = OrderOf(files, 4, 30);
-        RunbookScenario planned = request.Strategy.Rehearsals(request)[0];
+        RunbookRequest request = OrderOf(files, 4, 30) with { Profile = "mainnet-2025" };
+        RunbookScenario planned = request.Strategy.Scenarios(request)[0];
         UpgradePlan faulty = planned.Upgrade.WithBug("slip", 0.1, ("difference", "events"),
             ("from-height", fromHeight), ("of", UpgradePlan.SelectorOfNames(["e0"])));
-        files.With("s.yaml",
-            RunbookScenario.FileOf(request, "flowsim", "nodes.csv", [planned with { Upgrade = faulty }]));
-        RunSpec spec = Plan.Of(files.Load())[0].Spec;
+        RunSpec spec = Plan.Of(files.WritePlan(request, planned with { Upgrade = faulty }))[0].Spec;
         Restarts trace = new(spec);
         Simulation.Run(spec, [trace]);
         Assert.That((trace.Of(Role.Execution).Length, trace.Of(Role.Verification).Length), Is.EqualTo((upgraded, 0)));
@@ -93,8 +92,8 @@ public sealed class RollingPlanTests
     public void A_compressed_schedule_has_the_stalls_of_a_real_one()
     {
         using Written files = new();
-        double Longest(int window) => OutcomeOf(files, OrderOf(files, 2, window, others: "0.50.0"), "as-planned").Runs
-            .SelectMany(RunStalls.FindAll).Max(stall => stall.Length.Seconds.Value);
+        double Longest(int window) => RunStalls.FindAll(Measure(files, OrderOf(files, 2, window, others: "0.50.0")))
+            .Max(stall => stall.Length.Seconds.Value);
         Assert.That(Longest(14 * 24 * 60), Is.GreaterThan(60).And.EqualTo(Longest(30)).Within(25).Percent);
     }
 
@@ -102,47 +101,23 @@ public sealed class RollingPlanTests
     public void A_downgrade_distrusts_the_abandoned_version()
     {
         using Written files = new();
-        RunbookRequest request = Downgrade(files);
-        Assert.That(RunOf(files, request, NodeByNode.BugScenario).Spec.Upgrade!.Images
-            .Where(image => image.Bugs.Count > 0)
-            .Select(image => image.Version!.ToString()), Is.EqualTo((string[])["0.51.0"]));
-        Assert.That(string.Concat(TurnsOf(request).Select(row => row[0])), Is.EqualTo("1233"));
-        SheetPart first = Draft(request).Parts[0];
-        Assert.That((first.Question, first.Steps[0].Command),
-            Is.EqualTo((RollingSteps.FindDivergedHeading, NodeScripts.StateCommand)));
-        Assert.That(first.Answer, Does.Contain("Reinstalling 0.50.0 repairs no diverged node"));
-        Assert.That(new FaultyVersion().Remedy(request), Does.StartWith("0.51.0 has a bug."));
-        Assert.That(string.Concat(RepairSteps.OfferedSteps(request).Select(term => term.Text)),
-            Does.Match("find-inconsistent-result.*rollback-executed-height.*find-trie-root.*Use 0.50.0"));
+        BriefResult result = files.ResultOf(OrderOf(files, 4, 30, "0.51.0", "0.50.0"));
+        Assert.That(result.Plan.Upgrade.Images.Select(image => image.Version!.ToString()),
+            Is.EqualTo(["0.50.0", "0.51.0"]), "the first image executes correctly");
+        Assert.That(result.Plan.Upgrade.Rollouts.Select(rollout => rollout.Nodes.Members.Length),
+            Is.EqualTo([1, 1, 2]));
+        Assert.That(BriefSheet.Of(result).Steps().First().Text, Does.Contain("Reinstalling repairs no diverged node"));
     }
 
-    [Test]
-    public void A_downgrade_from_two_versions_distrusts_both()
+    [TestCase("e3", 1), TestCase("e9", 0)]
+    public void The_runbook_asks_for_the_soak_of_a_node_that_is_already_upgraded(string upgraded, int warnings)
     {
         using Written files = new();
-        Assert.That(Draft(OrderOf(files, 4, 30, "0.51.0", "0.52.0")).Step("Judge the reports").Otherwise,
-            Does.Contain("If a node that never ran 0.51.0 or 0.52.0 prints DIVERGED"));
-    }
-
-    [TestCase(2, "e9", 1), TestCase(4, "e3", 1), TestCase(4, "e9", 0)]
-    public void The_runbook_says_if_its_soak_cannot_protect_the_network(int executors, string upgraded, int warnings)
-    {
-        using Written files = new();
-        RunbookRequest request = OrderOf(files, executors, 480);
+        RunbookRequest request = OrderOf(files, 4, 480);
         string path = files.PathOf("nodes.csv");
         File.WriteAllText(path, Regex.Replace(File.ReadAllText(path), $"(?<={upgraded},.*)0.49.0", "0.50.0"));
-        Assert.That(
-            Draft(request with { Inventory = Inventory.Read(path, "0.50.0") }).Summary.Select(line => line.Name),
-            Has.Exactly(warnings).Contains("may not prevent a halt"));
-    }
-
-    [TestCase(RollingDowngrade.ReinstalledScenario, 1), TestCase(RollingDowngrade.RolledBackScenario, 0), Long]
-    public void Only_a_rollback_repairs_a_diverged_node(string scenario, int left)
-    {
-        using Written files = new();
-        RunbookResult outcome = OutcomeOf(files, Downgrade(files), scenario);
-        Assert.That(outcome.DivergedExecutors, Is.Not.Empty);
-        Assert.That((outcome.RunsEndingDiverged, outcome.StuckRunCount), Is.EqualTo((left, 0)));
+        Sheet sheet = files.SheetOf(request with { Inventory = Inventory.Read(path, "0.50.0") });
+        Assert.That(sheet.Notes("Already upgraded"), Has.Exactly(warnings).Items.And.All.Contain("e3 (c)"));
     }
 
     private static void AssertIsPlan(RollingPlan plan, RunSpec spec)
@@ -157,13 +132,9 @@ public sealed class RollingPlanTests
 
     private static SimDuration Minutes(int count) => SimDuration.FromSeconds(60 * count);
 
-    private static Sheet Draft(RunbookRequest request) =>
-        new BriefSheet(request, []).Make();
-
-    private static IEnumerable<IReadOnlyList<string>> TurnsOf(RunbookRequest request) =>
-        Draft(request).Parts.Single(part => part.Question is RollingText.OrderHeading).Table.Skip(1);
-
-    private static RunbookRequest Downgrade(Written files) => OrderOf(files, 4, 30, "0.51.0", "0.50.0");
+    /// <summary>The operator of each turn.</summary>
+    private static IEnumerable<string> TurnsOf(Sheet sheet) =>
+        sheet.Steps().Where(step => step.Expected.Contains("every execution node is")).Select(step => step.Who);
 
     /// <summary>Three operators share the execution nodes, in runs of names.</summary>
     private static RunbookRequest OrderOf(
@@ -178,20 +149,17 @@ public sealed class RollingPlanTests
                 FormattableString.Invariant($"e{i},execution,us-east-1,{"abc"[3 * i / executors]},{version}")),
         ]));
         return new RunbookRequest(Inventory.Read(files.PathOf("nodes.csv"), "0.50.0"), new NodeByNode(),
-            Minutes(window), Morning, null, "mainnet-2026", 1);
+            Minutes(window), "mainnet-2026", 1);
     }
 
     private static PlannedRun RunOf(Written files, RunbookRequest request, string scenario) =>
-        Plan.Of(files.With("s.yaml",
-                RunbookScenario.FileOf(request, "flowsim", "nodes.csv", request.Strategy.Rehearsals(request))).Load())
-            .Single(run => run.Scenario.Name == scenario);
+        Plan.Of(files.WritePlan(request)).Single(run => run.Scenario.Name == scenario);
 
-    private static RunbookResult OutcomeOf(Written files, RunbookRequest request, string scenario)
+    private static Measurement Measure(Written files, RunbookRequest request)
     {
-        PlannedRun run = RunOf(files, request, scenario);
+        PlannedRun run = RunOf(files, request, "as-planned");
         RunObserver metrics = new(run.Key, run.Spec, run.Scenario.WarmupViews);
-        return new RunbookResult(request.Strategy.Rehearsals(request)[0],
-            [RunCompletion.CompleteAlone(run, metrics.Measure(Simulation.Run(run.Spec, [metrics])))]);
+        return RunCompletion.CompleteAlone(run, metrics.Measure(Simulation.Run(run.Spec, [metrics])));
     }
 
     /// <summary>When each node stopped for the last time before it got the release, and when it started that.</summary>
@@ -200,9 +168,9 @@ public sealed class RollingPlanTests
         private readonly double[] stopped = new double[spec.Nodes.Count];
         private readonly List<(NodeSpec Node, double Stop, double Start)> upgrades = [];
 
-        public (string Node, double Stop, double Start)[] Of(Role role) =>
+        public (string Operator, double Stop, double Start)[] Of(Role role) =>
             [.. upgrades.Where(upgrade => upgrade.Node.Role == role)
-                .Select(upgrade => (upgrade.Node.Name, upgrade.Stop, upgrade.Start))];
+                .Select(upgrade => (upgrade.Node.Operator, upgrade.Stop, upgrade.Start))];
 
         public void On(in TraceEvent entry)
         {

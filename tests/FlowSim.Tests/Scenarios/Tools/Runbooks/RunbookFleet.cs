@@ -1,3 +1,5 @@
+using System.Text.RegularExpressions;
+
 namespace FlowSim.Tests.Scenarios;
 
 /// <summary>A generated node list with its runbook, and the runs of that runbook's scenarios.</summary>
@@ -22,29 +24,39 @@ internal sealed class RunbookFleet : IDisposable
             .Prepend("id,role,weight,version,region,operator")));
         Order = new RunbookRequest(Inventory.Read(files.PathOf("nodes.csv"), "0.50.0"),
             StrategyRunbook.All.Single(runbook => runbook.Name == strategy),
-            SimDuration.FromSeconds(60 * minutes), null, null, "mainnet-2025", 1).Validated();
+            SimDuration.FromSeconds(60 * minutes), "mainnet-2025", 1).Validated();
     }
 
     public RunbookRequest Order { get; set; }
 
-    public Sheet Sheet => new BriefSheet(Order, []).Make();
+    public Sheet Sheet => SheetAfter();
 
-    /// <summary>The runbook's limits on restarts, by role.</summary>
-    public Dictionary<Role, int> PrintedLimits => Sheet.Parts.Single(part => part.Question is RestartText.Heading)
-        .Table.Skip(1).ToDictionary(row => Enum.Parse<Role>(row[0]), row => int.Parse(row[1], null));
+    /// <summary>The sizes of the runbook's batches, by role.</summary>
+    public Dictionary<Role, int> PrintedLimits => Sheet.Steps()
+        .Select(step => Regex.Match(step.Action, @"restart (?:your )?([a-z]+).* Go (\d+) at a time"))
+        .Where(match => match.Success).ToDictionary(match => Enum.Parse<Role>(match.Groups[1].Value, ignoreCase: true),
+            match => int.Parse(match.Groups[2].Value, null));
 
-    public RunbookScenario Scenario(string name = "as-planned") =>
-        Order.Strategy.Rehearsals(Order).Single(scenario => scenario.Name == name);
+    public RunbookScenario Scenario => Order.Strategy.Scenarios(Order)[0];
 
-    public PlannedRun Planned(RunbookScenario scenario) =>
-        Plan.Of(files.With("s.yaml", RunbookScenario.FileOf(Order, "flowsim", "nodes.csv", [scenario])).Load())[0];
+    /// <summary>Whether operators stopped a rollout after a failed check.</summary>
+    public static bool WasStopped(Measurement run) =>
+        RecordedTimeline.Of(run.PackedTimeline)!.Events.Exists(entry => entry.Kind is TimelineEventKind.WaveReviewed);
 
-    public (RunbookResult Outcome, Absences Trace) Run(RunbookScenario scenario)
+    public Sheet SheetAfter(params Measurement[] ownRuns) => files.SheetOf(Order, ownRuns);
+
+    public PlannedRun Planned(RunbookScenario scenario, int seed = 1)
     {
-        PlannedRun run = Planned(scenario);
+        string text = RunbookScenario.FileOf(Order, "flowsim", "nodes.csv", [scenario]);
+        return Plan.Of(files.With("s.yaml", text.Replace("seeds: 1..1", $"seeds: [{seed}]")).Load())
+            .Single(run => run.Key.Seed == (ulong)seed);
+    }
+
+    public (Measurement Run, Absences Trace) Run(RunbookScenario scenario, int seed = 1)
+    {
+        PlannedRun run = Planned(scenario, seed);
         (RunObserver metrics, Absences trace) = (new(run.Key, run.Spec, run.Scenario.WarmupViews), new(run.Spec));
-        Measurement measured = metrics.Measure(Simulation.Run(run.Spec, [metrics, trace]));
-        return (new(scenario, [RunCompletion.CompleteAlone(run, measured)]), trace);
+        return (RunCompletion.CompleteAlone(run, metrics.Measure(Simulation.Run(run.Spec, [metrics, trace]))), trace);
     }
 
     public void Dispose() => files.Dispose();
