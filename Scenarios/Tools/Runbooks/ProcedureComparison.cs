@@ -33,7 +33,8 @@ internal sealed record ProcedureComparison(double Share, IReadOnlyList<Procedure
     {
         get
         {
-            ProcedureRuns healthy = RunsWith(Best)[0], worst = RunsWith(Best).MaxBy(runs => runs.HaltRiskAt(Share).Value)!;
+            ProcedureRuns healthy = RunsWith(Best)[0];
+            ProcedureRuns worst = RunsWith(Best).MaxBy(runs => runs.HaltRiskAt(Share).Value)!;
             string choice = Timings.Count() == 1 ? "" : $"'{Best.Name}' loses the least time in its worst case"
                 + (Rivals.Any() ? $", but not clearly less than {Words.List([.. Rivals.Select(Quoted)])}. " : ". ");
             return Invariant($"{choice}If {100 * Share:0.####}% of chunks change, its halt risk is {RiskOf(healthy)}")
@@ -68,7 +69,8 @@ internal sealed record ProcedureComparison(double Share, IReadOnlyList<Procedure
         get
         {
             VerifierTiming[] safest = Cells.All(cell => cell.RunsWithUnverifiedSeals == 0) ? [.. Timings]
-                : [.. Timings.GroupBy(timing => RunsWith(timing).Sum(cell => cell.FailedRuns)).MinBy(same => same.Key)!];
+                : [.. Timings.GroupBy(timing => RunsWith(timing).Sum(cell => cell.FailedRuns))
+                    .MinBy(same => same.Key)!];
             VerifierTiming[] others = [.. safest.Where(timing => !timing.Drains)];
             return others.All(HaltsMoreThanDrain) ? safest : others;
 

@@ -206,7 +206,8 @@ internal sealed class MishapCatalogue(TestedPlan plan, MishapEdits edits)
             SimTime withdrawn = time + step.Times(1, 2);
             int[] begun = [.. Enumerable.Range(0, plan.Upgrade.Rollouts.Count).Where(one => plan.StartOf(one) < time)];
             YamlMapping[] unstaging = begun.Any(one => plan.Upgrade.Rollouts[one].Image == plan.ReleaseIndex)
-                ? [Mapping(("image", plan.Old.Name), ("from", MishapEdits.TextOf(withdrawn)), ("restart", "false"))] : [];
+                ? [Mapping(("image", plan.Old.Name), ("from", MishapEdits.TextOf(withdrawn)), ("restart", "false"))]
+                : [];
             return edits.Withdraw(withdrawn, plan.Old.Name,
                     ("rollouts", List(begun.Select(one => edits.Rollouts[one]).Concat(unstaging))))
                 .With(edits.AddGovernance(Mapping(("at", MishapEdits.TextOf(time)), ("delete-boundary", height))));

@@ -89,8 +89,8 @@ internal sealed class MishapEdits
     public YamlMapping Withdraw(SimTime at, string image, params IReadOnlyList<(string, object?)> keys)
     {
         YamlMapping[] releases = plan.Entries("upgrade", "releases");
-        return InUpgrade([.. keys,
-            ("releases", releases.Length == 0 ? null : releases.Append(Mapping(("image", image), ("at", TextOf(at)))))]);
+        YamlMapping release = Mapping(("image", image), ("at", TextOf(at)));
+        return InUpgrade([.. keys, ("releases", releases.Length == 0 ? null : releases.Append(release))]);
     }
 
     /// <summary>A further execution node, which the rollouts leave out. It starts with the epoch's setup phase.
@@ -121,7 +121,7 @@ internal sealed class MishapEdits
 
     /// <summary>A base case in which execution nodes restart at once, so that the loading time is the pause.</summary>
     public YamlMapping WithPause(SimDuration loadTime) => Scenario
-        .MapScalars((path, text) => path.EndsWith("/ledger", StringComparison.Ordinal) ? "in-process" : text)
+        .MapScalars((path, text) => path.Split('/') is [.., "ledger"] ? "in-process" : text)
         .Put(Word("in-process"), "pipeline", "switches", "ledger")
         .Put(List(loadTime).Items[0], "processing", "load-state")
         .Put(Word("0s"), "upgrade", "operators", "swap-delay")

@@ -91,8 +91,7 @@ internal sealed class TestedPlan
     public bool HasSmallShare => ChangedShare > 0 && ChangedShare < ShareFormat.Share.Parse(LargerShare);
 
     public static YamlMapping WithLargerShare(YamlMapping keys) => keys.MapScalars((path, text) =>
-        path.StartsWith("/upgrade/images", StringComparison.Ordinal)
-            && path.EndsWith("/sensitivity", StringComparison.Ordinal) ? LargerShare : text);
+        path.Split('/') is [_, "upgrade", "images" or "images[]", .., "sensitivity"] ? LargerShare : text);
 
     public SimTime TimeOf(ulong view) => PlannedLength.TimeOf(view, Run.Set);
 

@@ -47,9 +47,10 @@ internal static class PlanWarnings
         var lead = SimDuration.FromSeconds((long)occasion.ChainLengths.SecondsOf(blocks));
         string time = occasion is { At: null, Height: null } ? Words.Time(lead)
             : UpgradeSteps.ClockOf(plan, occasion).Phrase(SimDuration.Zero - lead);
+        const ulong Usual = Contracts.ContractsSpec.DefaultFreezePeriod;
         return $"Cancel or move the upgrade by {height} ({time})."
-            + (plan.FreezePeriod == Contracts.ContractsSpec.DefaultFreezePeriod ? "" : Invariant(
-                $" The plan's freeze period is not mainnet's {Contracts.ContractsSpec.DefaultFreezePeriod:N0} blocks."));
+            + (plan.FreezePeriod == Usual ? ""
+                : Invariant($" The plan's freeze period is not mainnet's {Usual:N0} blocks."));
     }
 
     private static string DescribeDkg(BriefResult result)

@@ -38,7 +38,7 @@ internal sealed class UpgradeSteps(TestedPlan plan, Occasion occasion)
         [
             .. plan.Governance.SelectMany(StepsOf, (act, step) => (act.Time, (int?)null, (SheetStep?)step))
                 .Concat(LiveChanges().Concat(AtActivation()).Select(one => (one.At, (int?)null, (SheetStep?)one.Step)))
-                .Concat(plan.Upgrade.Rollouts.Select((_, index) => (plan.StartOf(index), (int?)index, (SheetStep?)null)))
+                .Concat(plan.Upgrade.Rollouts.Select((_, i) => (plan.StartOf(i), (int?)i, (SheetStep?)null)))
                 .OrderBy(entry => entry.Item1),
         ];
         return [.. entries.Select(entry => entry.Step ?? StepOf(entry.Rollout!.Value, NumberOf))];

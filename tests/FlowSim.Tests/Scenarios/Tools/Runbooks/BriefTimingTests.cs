@@ -23,7 +23,7 @@ public sealed class BriefTimingTests
             edit: row => row[..11] is "consensus-0" or "consensus-1" ? row : row.Replace("0.49.0", "0.50.0"));
         fleet.Order = fleet.Order with { Profile = "mainnet-2026" };
         Measurement run = fleet.Run(fleet.Scenario).Run;
-        Assert.That(NoteOf(fleet, 8.1, run), Does.StartWith("It runs from 2027-01-13 14:06 to 16:06")
+        Assert.That(NoteOf(fleet, 8.125, run), Does.StartWith("It runs from 2027-01-13 14:07 to 16:07")
             .And.Contain("The plan restarts consensus nodes then. If 30% of the consensus nodes restart in it"));
         Assert.That(NoteOf(fleet, 9, run), Does.Contain("A repair could restart all consensus nodes then"));
         Assert.That(NoteOf(fleet, 24, run), Does.StartWith("The plan avoids it"));

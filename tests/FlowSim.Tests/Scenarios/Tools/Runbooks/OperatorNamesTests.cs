@@ -256,14 +256,13 @@ public sealed class OperatorNamesTests
     [
         .. Regex.Matches(Unescaped(text), @"\butil( [a-z][a-z-]*)+|admin command [\w-]+|(?<![\w-])--[a-z][\w-]*"
                 + @"|\b[a-z]+(-[a-z]\w*){2,}|\b[A-Za-z]+_\w+(\.cdc)?|\b[A-Za-z][a-z]+([A-Z][a-z]+)+\b|\bK[PID]\b")
-            .Select(match => match.Value).Except(
+            .Select(match => match.Value).Where(name => !Regex.IsMatch(name, @"^HEIGHT_MINUS_\d+$")).Except(
             [
                 .. CommandLine.Verbs.Subcommands.Single(command => command.Name == verb).Options
                     .Select(option => option.Name),
                 .. MetricCatalogue.All.Select(metric => metric.Name), "FlowSim",
                 // Placeholders for the operator's values.
-                "LAST_GOOD", "PROTOCOL_DIR", "CHUNK_DIR", "HEIGHT_MINUS_1", "NEW_HEIGHT", "TRIE_DIR", "EMPTY_DIR",
-                "BLOCK_ID",
+                "LAST_GOOD", "PROTOCOL_DIR", "CHUNK_DIR", "NEW_HEIGHT", "TRIE_DIR", "EMPTY_DIR", "BLOCK_ID",
             ]),
     ];
 

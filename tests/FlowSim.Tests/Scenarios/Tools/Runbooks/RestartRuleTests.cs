@@ -179,18 +179,27 @@ public sealed class RestartRuleTests
             Throws.TypeOf<ScenarioException>().With.Message.Contains("remove 'after-rollouts'"));
     }
 
-    /// <summary>Without a ledger service, a node is back only after 20 min.</summary>
+    /// <summary>Without a ledger service, a node is back only after 10 min.</summary>
     [Test, Long]
     public void Early_nodes_of_an_HCU_revert_without_stalling_sealing()
     {
         using RunbookFleet fleet = new("hcu", 2, [1, 1, 3, 3, 2], edit: Upgraded("execution-[01]|verification"));
-        fleet.Order = fleet.Order with { StateLoadTime = SimDuration.FromSeconds(1_200) };
+        fleet.Order = fleet.Order with { StateLoadTime = SimDuration.FromSeconds(600) };
         RunSpec spec = fleet.Planned(fleet.Scenario).Spec;
         SimTime beforeWindow = SimTime.Zero + fleet.Order.Strategy.MomentIn(fleet.Order) - SimDuration.FromSeconds(61);
         RunbookFleet.Absences trace = new(spec);
-        Simulation.Run(spec with { Stop = spec.Stop with { Time = beforeWindow } }, [trace]);
+        Simulation.Run(spec with { Stop = spec.Stop with { FixedEnd = beforeWindow } }, [trace]);
         Assert.That(trace.Most.Values.Append(trace.Returns), Is.EqualTo((int[])[1, 1, 5]));
         Assert.That(fleet.Sheet.Steps().First().Name, Is.EqualTo("Find diverged nodes"));
+    }
+
+    [Test]
+    public void The_deadline_of_a_revert_allows_for_the_users_loading_time()
+    {
+        using RunbookFleet fleet = new("hcu", 2, [1, 1, 3, 3, 2], edit: Upgraded("execution-[01]"));
+        fleet.Order = fleet.Order with { StateLoadTime = SimDuration.FromSeconds(3_600) };
+        IReadOnlyList<PlanStep> steps = fleet.Order.Plan.Steps;
+        Assert.That((steps[1].From - steps[0].From).TotalSeconds, Is.GreaterThan(3_600));
     }
 
     [TestCase("cluster-restarts", "caught-up"), TestCase("no-new-software", "rollout"), Long]

@@ -71,19 +71,25 @@ public sealed class RollingPlanTests
         else Assert.That(verifiers[^1].Start, Is.LessThan(turns[0].Stop));
     }
 
-    /// <summary>The second bug strikes only the first node, and only during the second node's turn.</summary>
-    [TestCase(100, 1), TestCase(800, 2), Long]
-    public void A_result_that_differs_stops_the_rollout(int fromHeight, int upgraded)
+    /// <summary>The bug strikes only the first node, from the start of the first or the second turn on.</summary>
+    [TestCase(1), TestCase(2), Long]
+    public void A_result_that_differs_stops_the_rollout(int turn)
     {
         using Written files = new();
         RunbookRequest request = OrderOf(files, 4, 30) with { Profile = "mainnet-2025" };
         RunbookScenario planned = request.Strategy.Scenarios(request)[0];
-        UpgradePlan faulty = planned.Upgrade.WithBug("slip", 0.1, ("difference", "events"),
-            ("from-height", fromHeight), ("of", UpgradePlan.SelectorOfNames(["e0"])));
-        RunSpec spec = Plan.Of(files.WritePlan(request, planned with { Upgrade = faulty }))[0].Spec;
-        Restarts trace = new(spec);
-        Simulation.Run(spec, [trace]);
-        Assert.That((trace.Of(Role.Execution).Length, trace.Of(Role.Verification).Length), Is.EqualTo((upgraded, 0)));
+        double from = turn == 1 ? 60 : Trace(planned.Upgrade).Of(Role.Execution)[1].Stop;
+        Restarts trace = Trace(planned.Upgrade.WithBug("slip", 0.1, ("difference", "events"),
+            ("from-height", (long)(from / 0.8) + 20), ("of", UpgradePlan.SelectorOfNames(["e0"]))));
+        Assert.That((trace.Of(Role.Execution).Length, trace.Of(Role.Verification).Length), Is.EqualTo((turn, 0)));
+
+        Restarts Trace(UpgradePlan upgrade)
+        {
+            RunSpec spec = Plan.Of(files.WritePlan(request, planned with { Upgrade = upgrade }))[0].Spec;
+            Restarts restarts = new(spec);
+            Simulation.Run(spec, [restarts]);
+            return restarts;
+        }
     }
 
     /// <summary>Both execution nodes are needed, so sealing stalls for each one's downtime, whose median is 2 min.
