@@ -13,7 +13,10 @@ public sealed class ReleasedTests
     {
         string commit = Release.Fifteenth;
         RootCommand verbs = CommandLine.Verbs;
-        Assert.That(Release.Offered(commit, "command"), Is.SubsetOf(verbs.Subcommands.Select(verb =>
+        // Nobody types an argument's name, and that of brief may now be a scenario file too.
+        IEnumerable<string> commands =
+            Release.Offered(commit, "command").Select(command => command is "brief NODES" ? "brief FILE" : command);
+        Assert.That(commands, Is.SubsetOf(verbs.Subcommands.Select(verb =>
             string.Join(' ', [verb.Name, .. verb.Arguments.Select(argument => argument.Name)]))).And.Not.Empty);
         Assert.That(Release.Offered(commit, "flag"), Is.SubsetOf(verbs.Subcommands.SelectMany(verb =>
             verb.Options.Select(option => $"{verb.Name} {option.Name}"))).And.Not.Empty);
