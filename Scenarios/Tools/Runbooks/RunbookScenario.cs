@@ -98,12 +98,16 @@ internal sealed record RunbookScenario(string Name, string Condition)
             isPreviousFaulty ? version.CompareTo(plan.PreviousVersion) != 0 : plan.IsLikeTarget(version);
 
         // A simulated drain ignores nodes whose version is below the first image's. The runbook includes them, so they
-        // start on that image.
-        SemanticVersion InitialVersion(NodeSpec node) => Upgrade.Drain is not null
-            && node.Role is Role.Execution or Role.Verification
-            && inventory.CurrentVersionOf(node).CompareTo(plan.PreviousVersion) < 0
-            ? plan.PreviousVersion
-            : inventory.CurrentVersionOf(node);
+        // start on that image. So do nodes on a release candidate that meets a boundary with a build suffix, as the
+        // oldest such image would count as the release.
+        SemanticVersion InitialVersion(NodeSpec node)
+        {
+            SemanticVersion current = inventory.CurrentVersionOf(node);
+            bool missesDrain = Upgrade.Drain is not null && node.Role is Role.Execution or Role.Verification
+                && current.CompareTo(plan.PreviousVersion) < 0;
+            bool passesForRelease = plan.Boundary?.CompareTo(current) <= 0 && current.CompareTo(inventory.Target) < 0;
+            return missesDrain || passesForRelease ? plan.PreviousVersion : current;
+        }
 
         string InitialImage(NodeSpec node) =>
             ImageNameOf(InitialVersion(node)) + (revertingNodes.Contains(node) ? "-early" : "");

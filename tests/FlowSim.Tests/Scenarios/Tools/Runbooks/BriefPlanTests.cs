@@ -170,6 +170,14 @@ public sealed class BriefPlanTests
     }
 
     [Test]
+    public void A_release_candidate_that_the_boundary_admits_is_not_the_release()
+    {
+        using Written files = new();
+        Node[] fleet = FleetOf("0.49.0", "executionA=0.49.0-arm consensusA=0.50.0-rc.1");
+        Assert.That(files.SheetOf(OrderOf(files, fleet, "hcu")).Title, Does.EndWith("to 0.50.0"));
+    }
+
+    [Test]
     public void A_bare_digest_takes_its_tag_from_another_node_or_the_target()
     {
         using Written files = new();
@@ -201,7 +209,7 @@ public sealed class BriefPlanTests
         RunSpec spec = result.Plan.Run.Spec;
         UpgradeSpec upgrade = spec.Upgrade!;
         Assert.That(spec.Nodes.Select((node, i) => (node.Name, upgrade.InitialImageOf(i).Version!.ToString())),
-            Is.EquivalentTo(fleet.Select(node => (node.Name, node.Version))), round);
+            Is.EquivalentTo(fleet.Select(node => (node.Name, InitialVersion(node)))), round);
         Assert.That(Simulated(spec), Is.EquivalentTo(
             from step in plan.Steps
             from node in step.Nodes
@@ -224,6 +232,10 @@ public sealed class BriefPlanTests
             Assert.That(SemanticVersion.Parse(before + node.Flavour)!.CompareTo(boundary), Is.Negative, round);
             Assert.That(SemanticVersion.Parse("0.50.0" + node.Flavour)!.CompareTo(boundary), Is.Not.Negative, round);
         }
+
+        // The boundary 0.50.0-arm admits a release candidate, which must not pass for the release.
+        string InitialVersion(Node node) => node.Version is "0.50.0-rc.1" && plan.Boundary?.ToString() is "0.50.0-arm"
+            ? plan.PreviousVersion.ToString() : node.Version;
     }
 
     /// <summary>Each start that a scenario plans: node, version, and how many may be offline.</summary>
