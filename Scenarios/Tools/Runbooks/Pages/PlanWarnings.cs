@@ -22,6 +22,8 @@ internal static class PlanWarnings
         // A spork begins a new epoch with its own keys.
         if (result.Plan.Upgrade.Strategy.Spork is null) yield return ("DKG", DescribeDkg(result));
         int executors = result.Plan.Nodes.Count(node => node.Role is Role.Execution);
+        if (executors == RestartRule.ReceiptsPerSeal)
+            yield return ("Two execution nodes", "A seal needs both, so each backup or divergence stops sealing.");
         foreach ((string name, int count) in
             result.Plan.FindUpgrading(Role.Execution).CountBy(node => node.Operator).Where(one => one.Value > 1))
         {
@@ -47,9 +49,10 @@ internal static class PlanWarnings
         var lead = SimDuration.FromSeconds((long)occasion.ChainLengths.SecondsOf(blocks));
         string time = occasion is { At: null, Height: null } ? Words.Time(lead)
             : UpgradeSteps.ClockOf(plan, occasion).Phrase(SimDuration.Zero - lead);
+        const ulong Usual = Contracts.ContractsSpec.DefaultFreezePeriod;
         return $"Governance can cancel until {height} ({time}), but not in a stall."
-            + (plan.FreezePeriod == Contracts.ContractsSpec.DefaultFreezePeriod ? "" : Invariant(
-                $" The plan's freeze period is not mainnet's {Contracts.ContractsSpec.DefaultFreezePeriod:N0} blocks."));
+            + (plan.FreezePeriod == Usual ? ""
+                : Invariant($" The plan's freeze period is not mainnet's {Usual:N0} blocks."));
     }
 
     private static string DescribeDkg(BriefResult result)
