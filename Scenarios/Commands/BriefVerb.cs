@@ -13,8 +13,8 @@ internal static class BriefVerb
         (SimulationOptions simulation, SelectionOptions filters) = (new(), new());
         filters.File.Description = "A scenario file (.yaml) with an upgrade, or a node list: a CSV file with the "
             + "columns id, role, weight, region, operator and version, or another list such as node-config.json.";
-        filters.Seeds.Description = "Seeds for the plan (default: the scenario's; for a node list, 10). A mishap gets a "
-            + "fifth of this number or of 10, and half if its harm depends on which chunks change.";
+        filters.Seeds.Description = "Seeds for the plan (default: the scenario's; for a node list, 10). A mishap gets "
+            + "a fifth of this number or of 10, and half if its harm depends on which chunks change.";
         Command verb = new("brief", """
             Try an upgrade plan against mishaps, and write its runbook.
             Finds the smallest size at which each mishap does harm. From a node list, it first writes the plan.

@@ -37,7 +37,8 @@ internal static class BriefScreen
         {
             bool hasAdvice = row.Advice.Length > 0 && row.Advice != rows.ElementAtOrDefault(index + 1)?.Advice;
             int sharing = rows[..(index + 1)].Reverse().TakeWhile(other => other.Advice == row.Advice).Count();
-            string advice = sharing == 1 ? row.Advice : FormattableString.Invariant($"For these {sharing}: {row.Advice}");
+            string advice =
+                sharing == 1 ? row.Advice : FormattableString.Invariant($"For these {sharing}: {row.Advice}");
             string[] left = [.. TerminalLines.Wrapped(row.Title, titleWidth, " "),
                 .. hasAdvice ? TerminalLines.Wrapped(Gap + advice, titleWidth, Gap) : []];
             string[] right = [.. row.Harms.SelectMany(harm => TerminalLines.Wrapped(harm, harmWidth, Gap))];

@@ -46,7 +46,7 @@ internal static class FleetNotes
         if (plan.IsDowngrade)
         {
             if (plan.StepWithTurns is not null)
-                yield return ("No soak", $"While two execution nodes run {plan.PreviousVersion}, its bug can halt sealing.");
+                yield return ("No soak", $"Two execution nodes on {plan.PreviousVersion} can halt the network.");
             yield break;
         }
 

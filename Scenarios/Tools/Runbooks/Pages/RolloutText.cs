@@ -27,7 +27,7 @@ internal sealed class RolloutText(TestedPlan plan, Rollout rollout)
     {
         { IsGated: false } => "HEALTHY.",
         { Check: GateCheck.OwnResult } =>
-            $"Before it and after the wait, every execution node is HEALTHY, and '{PreparationSteps.WatchStep}' passes.",
+            $"Before and afterwards, every execution node is HEALTHY, and '{PreparationSteps.WatchStep}' passes.",
         _ => $"Before each batch and at the end, all upgraded nodes are HEALTHY, and '{PreparationSteps.WatchStep}' "
             + "passes.",
     };

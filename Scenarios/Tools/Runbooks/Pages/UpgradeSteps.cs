@@ -68,7 +68,8 @@ internal sealed class UpgradeSteps(TestedPlan plan, Occasion occasion)
         if (!rollout.Restarts)
         {
             return new("Stage", text.Operators, $"{when}, put {version} on the disks of {text.Nodes}.", Command: null,
-                "No node restarts. A crash or reboot would start that image.", "Call: that node now runs the staged image.");
+                "No node restarts. A crash or reboot would start that image.",
+                "Call: that node now runs the staged image.");
         }
 
         bool isScripted = rollout is { NotBefore: not null, Waves.Count: < 2, Pace: Pace.Window window }
@@ -88,8 +89,8 @@ internal sealed class UpgradeSteps(TestedPlan plan, Occasion occasion)
             ? $"once block {RealHeight(height)} is finalized" : When(plan.StartOf(index));
 
         // A node that runs the release too early can diverge on any block, so its planned time is only a deadline.
-        bool isRevert = plan.SwapsAtHeight && rollout.Image != plan.ReleaseIndex && plan.StartOf(index) < plan.Activation
-            && rollout.Nodes.Members.ToArray().All(node =>
+        bool isRevert = plan.SwapsAtHeight && rollout.Image != plan.ReleaseIndex
+            && plan.StartOf(index) < plan.Activation && rollout.Nodes.Members.ToArray().All(node =>
                 plan.Upgrade.InitialImageOf(node).Version?.CompareTo(plan.Release.Version) >= 0);
         if (rollout.AwaitedFrom(index) is not { } awaited)
             return isRevert ? $"Now, and at the latest {own}" : Capitalized(own);
@@ -168,8 +169,8 @@ internal sealed class UpgradeSteps(TestedPlan plan, Occasion occasion)
             { Drain: { } drain } => Drain(drain),
             _ when plan.SwapsAtHeight =>
             [
-                new("Upgrade at the height", Actor.Execution, $"Have a script start {plan.Release.Version} once the node "
-                        + "exits at the height. Never restart by the clock.", Command: null,
+                new("Upgrade at the height", Actor.Execution, $"Have a script start {plan.Release.Version} once the "
+                        + "node exits at the height. Never restart by the clock.", Command: null,
                     "HEALTHY, once two execution nodes have loaded their state.", PreparationSteps.SeeStall),
             ],
             _ =>

@@ -24,7 +24,8 @@ internal sealed class BriefScenarioTests
     public void A_set_keeps_its_own_values()
     {
         using TriedPlan plan = new(TriedPlan.Hcu + TwoSets);
-        Assert.That((plan.Extract("a").Start.TotalSeconds, plan.Extract("b").Start.TotalSeconds), Is.EqualTo((160, 100)));
+        Assert.That((plan.Extract("a").Start.TotalSeconds, plan.Extract("b").Start.TotalSeconds),
+            Is.EqualTo((160, 100)));
     }
 
     [Test]

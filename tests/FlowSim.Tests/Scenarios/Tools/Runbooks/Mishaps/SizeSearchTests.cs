@@ -8,7 +8,8 @@ internal sealed class SizeSearchTests
     {
         Random random = new(seed);
         int count = random.Next(1, 41), harmless = random.Next(count + 1);
-        int[] severities = [.. Enumerable.Range(0, count).Select(size => size < harmless ? 0 : random.Next(1, 4)).Order()];
+        int[] severities =
+            [.. Enumerable.Range(0, count).Select(size => size < harmless ? 0 : random.Next(1, 4)).Order()];
         int[] firstTries = [.. Enumerable.Range(0, random.Next(3)).Select(_ => random.Next(-1, count + 1))];
 
         Dictionary<int, int> tried = Search(severities, firstTries);
