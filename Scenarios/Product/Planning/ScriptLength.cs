@@ -77,11 +77,19 @@ internal static class ScriptLength
         PlannedRun[] sets = [.. runs.DistinctBy(run => run.Set)];
         Scenario scenario = sets[0].Scenario;
         if (scenario.Length.Earliest is not null) return OpenEnds.Describe(sets[0].End, scenario);
-        if (scenario.IsStudy || sets.All(run => run.Spec.Upgrade is null)) return null;
+        return DescribeEarlyEnd(sets) is { } early ? $"note: {early}" : null;
+    }
+
+    /// <summary>Says that a script's written length is too short for its steps; null if it is not.</summary>
+    /// <param name="sets">A run of each set.</param>
+    public static string? DescribeEarlyEnd(PlannedRun[] sets)
+    {
+        if (sets[0].Scenario is { IsStudy: true } or { Length.Earliest: not null }) return null;
+        if (sets.All(run => run.Spec.Upgrade is null)) return null;
         SimTime end = sets.Min(run => run.End);
         SimTime needed = SimTime.Max(PlannedWindow.Compute(sets).Until, sets.Max(PlannedWindow.EndOfRollouts));
         if (end >= needed) return null;
-        return $"note: the runs end at {PlannedLength.Format(end)}, which may be too early to observe all steps of the "
+        return $"the runs end at {PlannedLength.Format(end)}, which may be too early to observe all steps of the "
             + $"upgrade; remove 'duration', or write {PeriodText.DurationKey(needed.TotalSeconds)}";
     }
 

@@ -76,7 +76,9 @@ internal sealed class MishapCatalogue(TestedPlan plan, MishapEdits edits)
             Advice = borne => $"First have {Words.Count(CountNeeded(borne), $"{name} node")} ready.",
             Obstacle = plan.Upgrade.Late is null ? null : "the plan has its own 'late'",
         };
-        yield return never with
+
+        // Without an activation, there is no time by which to be late.
+        yield return plan.Activation is null ? never : never with
         {
             Milder = onset => never with
             {
@@ -97,9 +99,14 @@ internal sealed class MishapCatalogue(TestedPlan plan, MishapEdits edits)
         }
     }
 
+    /// <summary>A node that the plan's own faults keep offline would hide a mishap.</summary>
+    private NodeSpec? FindSoundExecutor() =>
+        executors.Except(plan.Run.Spec.NodeFaults.SelectMany(fault => plan.NodesIn(fault.Nodes))).Concat(executors)
+            .FirstOrDefault();
+
     private IEnumerable<PlanMishap> MissedActivation()
     {
-        if (executors is not [var node, ..] || plan.Activation is not { } at) yield break;
+        if (FindSoundExecutor() is not { } node || plan.Activation is not { } at) yield break;
         string during = $"{MishapEdits.TextOf(at - Minutes(2))}..{MishapEdits.TextOf(at + Minutes(2))}";
         YamlMapping outage = Mapping(("faults", List(Mapping(("crash", MishapEdits.Of([node])), ("during", during)))));
         yield return OfOneNode("missed-activation", "An execution node misses the activation", outage, plan.Old,
@@ -108,7 +115,7 @@ internal sealed class MishapCatalogue(TestedPlan plan, MishapEdits edits)
 
     private IEnumerable<PlanMishap> OlderBackup()
     {
-        if (executors is not [var node, ..]) yield break;
+        if (FindSoundExecutor() is not { } node) yield break;
         YamlMapping restore =
             MishapEdits.Act("restore-backup", [node], edits.After).With("backup", MishapEdits.TextOf(edits.Before));
         yield return OfOneNode("older-backup", "An execution node restores an older backup",
@@ -117,7 +124,8 @@ internal sealed class MishapCatalogue(TestedPlan plan, MishapEdits edits)
 
     private IEnumerable<PlanMishap> Joiners()
     {
-        if (executors.Length == 0 || !plan.IsBreaking) yield break;
+        // The next epoch begins with a spork, so no node can join before or after one.
+        if (executors.Length == 0 || !plan.IsBreaking || plan.Upgrade.Strategy.Spork is not null) yield break;
         yield return Joiner("early-joiner", "early, on the new", edits.Before, plan.Release, plan.Old);
         yield return Joiner("late-joiner", "late, on the old", edits.After, plan.Old, plan.Release);
 
@@ -186,7 +194,8 @@ internal sealed class MishapCatalogue(TestedPlan plan, MishapEdits edits)
             MishapSize.Once(ReturnTo(plan.Old.Name, [])))
         {
             // The nodes restart together, and use the old rules on purpose.
-            Counts = damage => damage.Kind is DamageKind.Halt or DamageKind.UnfinishedUpgrade,
+            Counts = damage => damage.IsGrave || damage.Kind is DamageKind.UnfinishedUpgrade,
+            Obstacle = edits.WithdrawalObstacle,
             Advice = _ => $"Old code as {plan.Release.Version} resumes the old rules.",
             Remedy = ReturnTo("old-code", [relabelled]),
         };
@@ -211,6 +220,7 @@ internal sealed class MishapCatalogue(TestedPlan plan, MishapEdits edits)
             FirstTries = [inTime - 1, inTime],
             Counts = damage => damage.Kind is not DamageKind.UnfinishedUpgrade,
             Advice = _ => "Keep to the deadline, which has a margin.",
+            Obstacle = edits.WithdrawalObstacle,
         };
 
         YamlMapping CancelAt(SimTime time)

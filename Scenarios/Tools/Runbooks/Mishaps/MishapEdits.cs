@@ -46,8 +46,15 @@ internal sealed class MishapEdits
     public YamlMapping Scenario => WithFixedEnd.Put(Word(TextOf(end)), "duration", "earliest");
 
     /// <summary>The base case for a mishap that is never over.</summary>
+    /// <remarks><c>recovery: runbook</c> only repairs a halt, which is the answer already, and takes hours.</remarks>
     public YamlMapping WithFixedEnd => plan.Keys.Put(null, "upgrade", HaltRiskFormat.Key.Key)
+        .Put(plan.Entries("upgrade", "recovery") is [_, ..] steps ? List(steps.AsEnumerable()) : null,
+            "upgrade", "recovery")
         .With("duration", Mapping(("time", TextOf(end))));
+
+    /// <summary>Why <see cref="Withdraw"/> is impossible; null if it is not.</summary>
+    public string? WithdrawalObstacle =>
+        plan.Upgrade.Drain is null ? null : "the model cannot withdraw the release of a drain";
 
     public YamlMapping[] Rollouts => plan.Entries("upgrade", "rollouts");
 

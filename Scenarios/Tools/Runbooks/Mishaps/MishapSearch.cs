@@ -35,7 +35,10 @@ internal sealed class MishapSearch(TestedPlan plan, MishapFile file, BriefRuns r
         }
     }
 
-    private int SeedsOf(PlanMishap mishap) => mishap.IsRandom ? (seeds + 1) / 2 : (seeds + 4) / 5;
+    /// <summary>A mishap names its nodes, so a plan that draws its own must keep its seed.</summary>
+    private string SeedsOf(PlanMishap mishap) => plan.DrawsNodes
+        ? FormattableString.Invariant($"{plan.Run.Spec.Seed}..{plan.Run.Spec.Seed}")
+        : FormattableString.Invariant($"1..{(mishap.IsRandom ? (seeds + 1) / 2 : (seeds + 4) / 5)}");
 
     private YamlMapping ScenarioOf(MishapTrials trials)
     {
@@ -43,7 +46,7 @@ internal sealed class MishapSearch(TestedPlan plan, MishapFile file, BriefRuns r
         IEnumerable<YamlMapping> conditions = trials.BySize.Keys.Concat(trials.NextSizes).Order()
             .Select(index => mishap.Sizes[index]).Select(size => Yaml.Mapping(("name", size.Name)).With(size.Keys));
         return mishap.Scenario.With("name", mishap.Name).With("question", Yaml.Quoted($"{mishap.Title}: what happens?"))
-            .With("seeds", FormattableString.Invariant($"1..{SeedsOf(mishap)}")).With("conditions", conditions);
+            .With("seeds", SeedsOf(mishap)).With("conditions", conditions);
     }
 
     /// <summary>A plan's own keys can rule out a mishap, which must not stop the others.</summary>

@@ -18,14 +18,22 @@ internal sealed record MishapTrial(string Label, IReadOnlyList<(RunKey Key, Dama
 
     public DamageKind? Kind => Gravest.Select(DamageKind? (run) => run.Damage.Kind).FirstOrDefault();
 
-    /// <summary>The gravest harm, such as <c>halt in 3 of 5 runs</c>. A halt is never left out.</summary>
+    /// <summary>The kinds of harm in <see cref="Text"/>.</summary>
+    public IEnumerable<DamageKind> ShownKinds => Shown.Select(same => same.Key);
+
+    /// <summary>The gravest harm, such as <c>halt in 3 of 5 runs</c>.</summary>
     public string Text => Kind is null
         ? $"{(HasStruck ? "no harm" : "never struck")} in {Words.Count(Runs.Count, "run")}" : string.Join(", ",
-        from run in Gravest
-        where run.Damage.IsGrave || run.Damage.Kind == Kind
-        group run.Damage by run.Damage.Kind into same
+        from same in Shown
         select FormattableString.Invariant(
             $"{same.MaxBy(damage => damage.Size)!.Text} in {same.Count()} of {Words.Count(Runs.Count, "run")}"));
+
+    /// <summary>A halt is never left out. Nor does a stall hide the unverified seals that often end it.</summary>
+    private IEnumerable<IGrouping<DamageKind, Damage>> Shown =>
+        Gravest.Select(run => run.Damage).Where(damage => damage.IsGrave || damage.Kind == Kind)
+            .Concat(Runs.SelectMany(run => run.Added.Skip(1))
+                .Where(damage => damage.Kind is DamageKind.UnverifiedSeals && Severity == 1))
+            .GroupBy(damage => damage.Kind);
 }
 
 /// <summary>What the search has found out about one mishap.</summary>

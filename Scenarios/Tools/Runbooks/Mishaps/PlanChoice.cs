@@ -8,6 +8,9 @@ namespace FlowSim.Scenarios.Runbooks;
 /// <summary>Takes one plan out of a scenario file: the base case of one set.</summary>
 internal static class PlanChoice
 {
+    /// <summary>Far more than any mishap's run has.</summary>
+    private const ulong AddedViews = 100_000;
+
     /// <summary>The keys that ask a question, or vary the plan.</summary>
     private static readonly string[] OmittedKeys =
     [
@@ -16,7 +19,7 @@ internal static class PlanChoice
     ];
 
     /// <summary>The runs of the selected plan.</summary>
-    /// <exception cref="ScenarioException">The selection has no upgrade, or several plans.</exception>
+    /// <exception cref="ScenarioException">The selection has no upgrade, several plans, or too short runs.</exception>
     public static IReadOnlyList<PlannedRun> SelectRuns(ScenarioFile file, Selection selection)
     {
         IReadOnlyList<PlannedRun> selected = selection.Filter(Plan.Of(file));
@@ -31,6 +34,7 @@ internal static class PlanChoice
         RequireOne("scenarios with an upgrade", "--scenario", runs.Select(run => run.Scenario.Name));
         RequireOne("sets", "--set", runs.Select(run =>
             run.Scenario.Arms.FirstOrDefault(arm => arm.Set == run.Set.Name)?.Label ?? run.Set.Name));
+        if (ScriptLength.DescribeEarlyEnd([runs[0]]) is { } early) throw new ScenarioException($"{file.Name}: {early}");
         return runs;
 
         void RequireOne(string what, string option, IEnumerable<string> names)
@@ -60,11 +64,18 @@ internal static class PlanChoice
         keys = OmittedKeys.Aggregate(keys, (rest, key) => rest.With(key, null))
             .With("sets", Yaml.List(set.With("name", "base"))).With("seeds", Yaml.List(run.Spec.Seed))
             .With("may-halt", true);
-        TestedPlan plan =
-            new(LoneScenario.WithPathsMoved(keys, source.Files.Pack(), source.Name, target.Location), target);
-        return HashWithoutLength(plan.Run.Spec) == HashWithoutLength(run.Spec) ? plan : throw new ScenarioException(
-            $"{source.Name}: brief cannot separate the set {run.Set.Name} from its {run.Scenario.CellKind} or sweep; "
-            + "write that plan as a scenario of its own");
+        keys = LoneScenario.WithPathsMoved(keys, source.Files.Pack(), source.Name, target.Location);
+        TestedPlan plan = new(keys, target);
+        if (HashWithoutLength(plan.Run.Spec) != HashWithoutLength(run.Spec))
+            throw new ScenarioException($"{source.Name}: brief cannot separate the set {run.Set.Name} from its "
+                + $"{run.Scenario.CellKind} or sweep; write that plan as a scenario of its own");
+
+        // A study that keeps clear of the DKG makes its epoch only as long as its runs, and mishaps last longer.
+        if (!run.Scenario.IsStudy || run.Spec.Protocol?.StakingViewsOf(0) is not { } staking
+            || plan.TimeOf(staking) < run.End) return plan;
+        ulong views = run.Spec.Epochs[0].FinalView.Value + 1;
+        return new(keys.Put(Yaml.List(views + AddedViews).Items[0], "epoch", "views")
+            .Put(Yaml.List(staking + AddedViews).Items[0], "protocol", "staking-views"), target);
     }
 
     private static IEnumerable<YamlMapping> FindGridLayers(YamlMapping keys, ParameterSet set) =>

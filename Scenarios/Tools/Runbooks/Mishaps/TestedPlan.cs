@@ -9,18 +9,22 @@ using FlowSim.Upgrades;
 namespace FlowSim.Scenarios.Runbooks;
 
 /// <summary>An upgrade plan as one scenario without sets or conditions, with what mishaps and the runbook must know of
-/// it. Of several upgrades, that is about the first. Times are simulated ones, at the target view time.</summary>
+/// it. Times are simulated ones, at the target view time.</summary>
 internal sealed class TestedPlan
 {
     /// <summary>The share of changed chunks that is tried too if the plan's is smaller. Nearly every minute of blocks
     /// then has one.</summary>
     public const string LargerShare = "1%";
 
-    /// <exception cref="ScenarioException">The keys are invalid, or change no node's image.</exception>
+    /// <exception cref="ScenarioException">The keys are invalid, or have no upgrade or several.</exception>
     public TestedPlan(YamlMapping keys, MishapFile file)
     {
         (Keys, Run) = (keys, Plan.OnePerSet(file.Parse(keys).Scenarios[0])[0]);
-        if (!Upgrade.HasNetworkReference && Specification.Of(Run.Spec).Changes is [var first, ..]) Change = first;
+        SpecifiedChange[] changes = Upgrade.HasNetworkReference ? [] : [.. Specification.Of(Run.Spec).Changes];
+        if (changes.DistinctBy(change => change.Image).Count() > 1)
+            throw new ScenarioException($"brief tries one upgrade, and the scenario {Run.Scenario.Name} activates "
+                + "several releases; write each as a scenario of its own");
+        Change = changes.FirstOrDefault();
         int? mostRolledOut = Upgrade.Rollouts.GroupBy(rollout => rollout.Image)
             .MaxBy(same => same.Sum(rollout => rollout.Nodes.Members.Length))?.Key;
         ReleaseIndex = Change?.Image ?? mostRolledOut ?? throw new ScenarioException(
@@ -41,8 +45,18 @@ internal sealed class TestedPlan
 
     public Image Release => Upgrade.Images[ReleaseIndex];
 
-    /// <summary>The image that the release replaces. In a downgrade, the release is the first image.</summary>
-    public Image Old => Upgrade.Images[ReleaseIndex != 0 ? 0 : Upgrade.Initial.FirstOrDefault(image => image != 0)];
+    /// <summary>The image that the release replaces: the commonest of the execution nodes, or else of all.</summary>
+    public Image Old => field ??= Upgrade.Images[(
+        from node in Run.Spec.Nodes.Index()
+        group node.Item.Role by Upgrade.InitialIndexOf(node.Index) into same
+        where same.Key != ReleaseIndex
+        orderby same.Count(role => role is Role.Execution) descending, same.Count() descending, same.Key
+        select same.Key).FirstOrDefault()];
+
+    /// <summary>Whether the seed decides which nodes begin on an image, or take part in a step.</summary>
+    public bool DrawsNodes => Run.EffectiveScenario.Upgrade!.Initial.Any(entry => entry.ChancePerMillion is not null)
+        || Selectors.OfOperatorSteps(Run.EffectiveScenario.Upgrade)
+            .Any(selector => Selectors.DependsOnSeed(selector, Run.EffectiveScenario));
 
     public IReadOnlyList<NodeSpec> Nodes => Run.EffectiveScenario.Nodes;
 

@@ -32,6 +32,7 @@ internal static class BriefText
     public static IEnumerable<(string Name, string Text)> AfterTable(BriefResult result)
     {
         IEnumerable<(string, string)> others = MishapRows.DescribeOthers(result.Mishaps);
+        if (result is { Searched: not null, Mishaps: [] }) return [("Not tried", "no mishap applies to this plan.")];
         if (result.Searched is not { } searched || searched == result.Plan) return others;
         IEnumerable<string> counts = searched.Nodes.CountBy(node => node.Role).OrderBy(role => role.Key)
             .Select(role => FormattableString.Invariant($"{role.Value} {NodesFormat.NameOf(role.Key)}"));

@@ -83,13 +83,14 @@ internal static class MishapRows
         };
 
         List<string> harms = [];
-        DamageKind? previous = null;
+        IEnumerable<DamageKind> previous = [];
         foreach ((int index, MishapTrial trial) in trials.BySize)
         {
             // Where chance decides, a few runs without harm say little, so their number stands beside them.
             bool isLucky = mishap.IsRandom && index == borne - 1 && trial.Kind is null;
-            if (trial.Kind != previous || isLucky) harms.Add(isSingle ? trial.Text : $"{trial.Label}: {trial.Text}");
-            previous = trial.Kind;
+            if (isLucky || !trial.ShownKinds.SequenceEqual(previous))
+                harms.Add(isSingle ? trial.Text : $"{trial.Label}: {trial.Text}");
+            previous = trial.ShownKinds;
         }
 
         harms[^1] += share;

@@ -20,6 +20,8 @@ internal sealed class UpgradeSteps(TestedPlan plan, Occasion occasion)
     /// <summary>A shorter window at a height is more than a person can meet.</summary>
     private static readonly SimDuration LongestScriptedWindow = SimDuration.FromSeconds(10);
 
+    private static readonly string[] SettingKeys = ["flags", "parameters", "switches"];
+
     private readonly Clock clock = ClockOf(plan, occasion);
 
     /// <summary>The simulated time that <c>--at</c> names. A view is set only once its rollout is over.</summary>
@@ -63,7 +65,7 @@ internal sealed class UpgradeSteps(TestedPlan plan, Occasion occasion)
     {
         Rollout rollout = plan.Upgrade.Rollouts[index];
         RolloutText text = new(plan, rollout);
-        SemanticVersion? version = plan.Upgrade.Images[rollout.Image].Version;
+        string version = DescribeImage(rollout.Image);
         string when = DescribeStart(index, numberOf);
         if (!rollout.Restarts)
         {
@@ -80,6 +82,15 @@ internal sealed class UpgradeSteps(TestedPlan plan, Occasion occasion)
             isScripted ? NodeScripts.WatchCommand($"finalized {RealHeight(rollout.NotBefore!.Value.Value)} && RESTART")
                 : null,
             text.Check, rollout.IsGated ? $"Stop all restarts. {PreparationSteps.SeeStall}" : "Call.");
+    }
+
+    /// <summary>An image's version, and any settings with which nodes start it.</summary>
+    private string DescribeImage(int index)
+    {
+        YamlMapping keys = plan.Entries("upgrade", "images")[index];
+        Image image = plan.Upgrade.Images[index];
+        return (image.Version?.ToString() ?? image.Name) + string.Concat(SettingKeys.Select(keys.Find)
+            .OfType<YamlNode>().Select(settings => $" and {FlowText.Format(settings)}"));
     }
 
     private string DescribeStart(int index, Func<int, int> numberOf)
@@ -104,7 +115,8 @@ internal sealed class UpgradeSteps(TestedPlan plan, Occasion occasion)
         if (act.Call is ContractCall.Emit { Event: ServiceEvent.Activation }) return SetView(act);
         if (act.Call is not ContractCall.SetBoundary { Boundary: var boundary })
         {
-            string keys = FlowText.Format(((YamlMapping)act.Written).With("at", null));
+            string keys = FlowText.Format(((YamlMapping)act.Written).With("at", null).MapScalars((_, text) =>
+                act.Call is ContractCall.DeleteBoundary deletion ? RealHeight(deletion.Height.Value) : text));
             return [new("Send", Actor.Governance, $"{Capitalized(When(act.Time))}: {keys}.", Command: null,
                 "It is sealed.", "Call.")];
         }
@@ -136,7 +148,10 @@ internal sealed class UpgradeSteps(TestedPlan plan, Occasion occasion)
     {
         string version = occasion.ProtocolVersion?.ToString(CultureInfo.InvariantCulture) ?? BriefSheet.Blank;
 
-        ulong lead = occasion.LeadViews;
+        // A view that is set before the rollouts have ended must leave them the time that the plan does.
+        ulong lead = act is { AwaitsRollouts: false, ActiveView: { } view } && view > plan.ViewAt(act.Time)
+            ? Math.Max(occasion.LeadViews, (view - plan.ViewAt(act.Time)) * (ulong)plan.Compression)
+            : occasion.LeadViews;
         string when = act.AwaitsRollouts
             ? "Only if no restart was stopped, every soak is over, and every node passes its check again"
             : Capitalized(When(act.Time));

@@ -9,6 +9,7 @@ internal sealed class BriefScenarioTests
 
     [TestCase("duration: 1m", "", "no scenario has an 'upgrade' or 'upgrade-study'")]
     [TestCase(TriedPlan.Hcu + TwoSets, "", "choose one with --set: a, b")]
+    [TestCase(TriedPlan.Hcu + "\nduration: 165s", "", "too early to observe all steps")]
     [TestCase(TriedPlan.Hcu, "--window 5m", "--window plans the upgrade of a node list")]
     [TestCase(TriedPlan.Hcu, "--protocol-version 3", "the plan activates nothing at a view")]
     public void A_file_without_one_plan_is_refused_before_anything_is_written(string keys, string options, string why)
@@ -46,8 +47,88 @@ internal sealed class BriefScenarioTests
         }
     }
 
+    [Test]
+    public void A_plan_of_two_upgrades_is_refused()
+    {
+        using TriedPlan plan = new(TriedPlan.Hcu
+            .Replace("0.2.0 } } ]", "0.2.0 } }, { at: 3m, version-boundary: { height: 400, version: 0.3.0 } } ]")
+            .Replace("  operators:",
+                "    - { name: next, version: 0.3.0, behaviours: [ { name: b, sensitivity: 1% } ] }\n  operators:"));
+        Assert.That(() => plan.Extract(), Throws.TypeOf<ScenarioException>().With.Message.Contain("several releases"));
+    }
+
+    [Test]
+    public void The_old_image_is_the_one_that_execution_nodes_run()
+    {
+        using TriedPlan plan = new(TriedPlan.Hcu
+            .Replace("    - { name: new", "    - { name: patched, version: 0.1.1 }\n    - { name: new")
+            + "\n  initial: [ { image: patched, of: { role: execution } } ]");
+        Assert.That(plan.Extract().Old.Name, Is.EqualTo("patched"));
+    }
+
+    [Test]
+    public void A_plan_that_draws_its_nodes_keeps_its_seed()
+    {
+        using TriedPlan plan = new(TriedPlan.StagedHcu.Replace("execution }", "execution, count: 1 }"), seed: 7);
+        MishapTrial trial = plan.Try("early-restart", mishap => mishap with { DependsOnShare = false }).BySize[0];
+        Assert.That(trial.Runs.Select(run => run.Key.Seed), Is.EqualTo((ulong[])[7]));
+    }
+
+    [Test]
+    public void Old_rules_that_are_sealed_after_a_spork_are_a_harm()
+    {
+        using TriedPlan plan = new("""
+            protocol: {}
+            upgrade:
+              images:
+                - { name: old, version: 0.1.0 }
+                - { name: new, version: 0.2.0, behaviours: [ { name: fix, sensitivity: 1 } ] }
+              strategy: { name: spork, image: new, at: 60s, preparation: 20s }
+              operators: { downtime: 10s, swap-delay: 20s }
+            """);
+        Assert.That(plan.Try("rollback", mishap => mishap with { Remedy = null }).BySize[0].Kind,
+            Is.EqualTo(DamageKind.IncorrectSeal));
+    }
+
+    [Test]
+    public void A_stall_does_not_hide_unverified_seals()
+    {
+        Damage[] harms = [new(DamageKind.Stall, "without sealing", 120), new(DamageKind.UnverifiedSeals, "unverified")];
+        Assert.That(new MishapTrial("1", [(default, harms)]).Text,
+            Is.EqualTo("2 min without sealing in 1 of 1 run, unverified in 1 of 1 run"));
+    }
+
+    [Test]
+    public void The_epoch_of_a_compressed_study_outlasts_the_mishaps()
+    {
+        using TriedPlan study =
+            new("upgrade-study: { strategies: [hcu], rollout: { over: 1h }, time-compression: 30 }");
+        TestedPlan plan = study.Extract();
+        Assert.That(plan.TimeOf(plan.Run.Spec.Protocol.StakingViewsOf(0)).TotalSeconds, Is.GreaterThan(36_000));
+    }
+
+    [Test]
+    public void Steps_have_the_real_heights_the_settings_and_the_lead_of_the_plan()
+    {
+        using TriedPlan moved = new(TriedPlan.Hcu.Replace("{ at: 15s, ",
+                "{ at: 5s, version-boundary: { height: 150, version: 0.2.0 } }, { at: 9s, delete-boundary: 150 }, "
+                + "{ at: 15s, ")
+            .Replace("version: 0.2.0, behaviours", "version: 0.2.0, flags: --hotstuff-min-timeout=2s, behaviours"));
+        Assert.That(StepsOf(moved.Extract()),
+            Does.Contain("delete-boundary: 950").And.Contain("with 0.2.0 and --hotstuff-min-timeout=2s"));
+
+        // The view is set after 20 s, which is view 25, and time runs 30 times as fast.
+        using TriedPlan study =
+            new("upgrade-study: { strategies: [protocol-version], rollout: { over: 1h }, time-compression: 30 }");
+        TestedPlan plan = study.Extract();
+        Assert.That(StepsOf(plan), Does.Contain(FormattableString.Invariant($"{(plan.View - 25) * 30:N0} views")));
+
+        static string StepsOf(TestedPlan plan) => string.Concat(
+            new UpgradeSteps(plan, new(EpochLengths.Of(Profile.Named("mainnet-2026"))) { Height = 1_000 }).List(1));
+    }
+
     [TestCase("releases: [ { image: new, at: 0s } ]", "", "halt in 1 run")]
-    [TestCase("freeze-period: 100", "freeze-period: 500", "no activation")]
+    [TestCase("100 }, { at: 15s,", "500 }, { at: 15s, specified: true,", "no activation")]
     public void A_plan_that_fails_by_itself_gets_no_mishaps(string step, string instead, string harm)
     {
         using TriedPlan plan = new(TriedPlan.Hcu.Replace(step, instead));

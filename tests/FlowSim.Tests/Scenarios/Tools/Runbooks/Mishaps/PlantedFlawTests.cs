@@ -41,14 +41,15 @@ internal sealed class PlantedFlawTests
 
         // So few blocks have no changed chunk at the plan's own share.
         MishapTrials trials = flawed.Try("early-restart");
-        Assert.That((trials.FirstDamaged, trials.WithLargerShare.FirstDamaged), Is.EqualTo(((int?)null, (int?)0)));
+        Assert.That(trials.FirstDamaged, Is.Null);
         Assert.That(trials.WithLargerShare.Onset, Is.EqualTo(1));
         Assert.That(MishapRows.Of([trials]).Single().Harms[^1], Does.EndWith("if 1% of chunks change"));
     }
 
+    /// <summary>Each node meets the bug from another block on, so no two results agree.</summary>
     [TestCase("own-result", DamageKind.Divergence)]
-    [TestCase("exit", DamageKind.IncorrectSeal)]
-    public void A_rolling_upgrade_whose_gate_misses_events_seals_a_bug(string gate, DamageKind expected)
+    [TestCase("exit", DamageKind.Halt)]
+    public void A_rolling_upgrade_whose_gate_misses_events_halts_on_a_bug(string gate, DamageKind expected)
     {
         using TriedPlan plan = new(Rolling.Replace("own-result", gate));
         MishapTrials trials = plan.Try("bug", bug => bug with { Sizes = [bug.Sizes[^1]] });

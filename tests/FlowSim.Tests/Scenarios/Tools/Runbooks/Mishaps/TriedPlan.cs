@@ -1,7 +1,9 @@
+using System.Threading;
+
 namespace FlowSim.Tests.Scenarios;
 
 /// <summary>A small plan in a folder of its own, for <c>brief</c> or a part of its catalogue.</summary>
-internal sealed class TriedPlan(string keys, int executors = 3) : IDisposable
+internal sealed class TriedPlan(string keys, int executors = 3, int seed = 1) : IDisposable
 {
     /// <summary>The height is reached after 160 s, and can be cancelled until 80 s.</summary>
     public const string Hcu = """
@@ -27,7 +29,7 @@ internal sealed class TriedPlan(string keys, int executors = 3) : IDisposable
             question: Does it work?
             profile: mainnet-2026
             nodes: { consensus: 1, collection: 1, execution: {{executors}}, verification: 3, access: 1 }
-            seeds: 1
+            seeds: [{{seed}}]
             {{keys.Replace("\n", "\n    ")}}
         """);
 
