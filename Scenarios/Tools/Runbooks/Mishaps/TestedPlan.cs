@@ -45,11 +45,12 @@ internal sealed class TestedPlan
 
     public Image Release => Upgrade.Images[ReleaseIndex];
 
-    /// <summary>The image that the release replaces: the commonest of the execution nodes, or else of all.</summary>
+    /// <summary>The image that the release replaces: the commonest of the execution nodes, or else of all. Nodes that
+    /// are beyond the release already do not count.</summary>
     public Image Old => field ??= Upgrade.Images[(
         from node in Run.Spec.Nodes.Index()
         group node.Item.Role by Upgrade.InitialIndexOf(node.Index) into same
-        where same.Key != ReleaseIndex
+        where same.Key != ReleaseIndex && (ReleaseIndex == 0 || IsNewer(same.Key) == IsNewer(0))
         orderby same.Count(role => role is Role.Execution) descending, same.Count() descending, same.Key
         select same.Key).FirstOrDefault()];
 
@@ -163,4 +164,6 @@ internal sealed class TestedPlan
     /// <summary>The entries of a list in a section, such as the <c>rollouts</c> of <c>upgrade</c>.</summary>
     public YamlMapping[] Entries(string section, string list) =>
         [.. (Keys.Find(section) as YamlMapping)?.Find(list)?.ItemsOrSelf.OfType<YamlMapping>() ?? []];
+
+    private bool IsNewer(int image) => Upgrade.Images[image].Version?.CompareTo(Release.Version) > 0;
 }

@@ -29,10 +29,10 @@ public sealed class BriefOfDaysTests
     /// <summary>Of 1,100, at most 165 may be outdated. The random beacon needs four of seven shares.</summary>
     [TestCase("500@0.49.0" + SixNew, "No. First upgrade consensus nodes with a total weight of at least 335.")]
     [TestCase("100@0.49.0" + SixNew,
-        "Yes, if no other node is offline. Outdated nodes stop at that view, and the network stays live.")]
-    [TestCase("100@0.50.1" + SixNew, "Yes. All nodes are upgraded.")]
+        "Yes, after the last checks, if no other node is offline. Outdated nodes stop at that view.")]
+    [TestCase("100@0.50.1" + SixNew, "Yes, after the last checks. All nodes are upgraded.")]
     [TestCase("10@0.49.0 10@0.49.0 10@0.49.0 100@0.50.0 100@0.50.0 100@0.50.0 100@0.50.0",
-        "Yes, if no other node is offline. Outdated nodes stop at that view, and the network stays live.")]
+        "Yes, after the last checks, if no other node is offline. Outdated nodes stop at that view.")]
     [TestCase("10@0.49.0 10@0.49.0 10@0.49.0 10@0.49.0 100@0.50.0 100@0.50.0 100@0.50.0",
         "No. First upgrade 1 more consensus node.")]
     public void Quorums_go_by_weight_and_newer_nodes_are_ready(string consensus, string verdict)
@@ -47,7 +47,8 @@ public sealed class BriefOfDaysTests
     {
         using Written files = new Written().With("nodes.csv", ListOf("100@0.50.0" + SixNew, "0.50.0"));
         Sheet sheet = files.SheetOf(Read("protocol-version", daysAgo: 1));
-        Assert.That(sheet.Notes("May governance set the view today"), Is.EqualTo(["Yes. All nodes are upgraded."]));
+        Assert.That(sheet.Notes("May governance set the view today"),
+            Is.EqualTo(["Yes, after the last checks. All nodes are upgraded."]));
         Assert.That(sheet.Steps().Select(step => step.Name), Has.Member("Set the view").And.No.Member("Restart"));
         Assert.That(() => Read("hcu", daysAgo: 1), Throws.TypeOf<ScenarioException>()
             .With.Message.EndsWith("all nodes run 0.50.0 already; name another version with --to"));

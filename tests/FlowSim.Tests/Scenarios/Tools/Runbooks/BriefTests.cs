@@ -192,7 +192,7 @@ public sealed class BriefTests
         [
             (done, "No. First upgrade 1 more collection node."),
             (done.Replace("0.48.0", "0.50.0", StringComparison.Ordinal),
-                "Yes. All nodes are upgraded."),
+                "Yes, after the last checks. All nodes are upgraded."),
             (done.Replace("0.48.0", "0.50.0", StringComparison.Ordinal)
                 .Replace("c1,consensus,100,us-east-1,a,0.50.0", "c1,consensus,100,us-east-1,a,0.49.0",
                     StringComparison.Ordinal), "No. First upgrade 1 more consensus node."),

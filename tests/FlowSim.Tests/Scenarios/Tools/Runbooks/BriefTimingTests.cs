@@ -12,7 +12,7 @@ public sealed class BriefTimingTests
     {
         using RunbookFleet fleet = new("hcu", 1, [4, 1, 3, 3, 1]);
         Assert.That(NoteOf(fleet, hoursToEpochEnd),
-            Does.Match(warns ? "'committed'. A repair could .* Reschedule.$" : "^The plan avoids it"));
+            Does.Match(warns ? "'committed'. A repair could .* Reschedule.$" : "which the plan avoids.$"));
     }
 
     /// <summary>The two restarts are spread over half an hour.</summary>
@@ -24,9 +24,9 @@ public sealed class BriefTimingTests
         fleet.Order = fleet.Order with { Profile = "mainnet-2026" };
         Measurement run = fleet.Run(fleet.Scenario).Run;
         Assert.That(NoteOf(fleet, 8.125, run), Does.StartWith("It runs from 2027-01-13 14:07 to 16:07")
-            .And.Contain("The plan restarts consensus nodes then. If 30% of the consensus nodes restart in it"));
+            .And.Contain("The plan restarts consensus nodes then. If 30% of the consensus nodes restart during it"));
         Assert.That(NoteOf(fleet, 9, run), Does.Contain("A repair could restart all consensus nodes then"));
-        Assert.That(NoteOf(fleet, 24, run), Does.StartWith("The plan avoids it"));
+        Assert.That(NoteOf(fleet, 24, run), Does.EndWith("which the plan avoids."));
     }
 
     private static string NoteOf(RunbookFleet fleet, double hoursToEpochEnd, params Measurement[] runs)

@@ -44,8 +44,7 @@ public sealed class BriefVersionTests
         fleet.Order = fleet.Order with { Occasion = fleet.Order.Occasion with { Snapshot = snapshot } };
         Sheet sheet = fleet.Sheet;
         bool isBlocked = said?.StartsWith("Do not", StringComparison.Ordinal) is true;
-        Assert.That(isBlocked ? sheet.Lead : sheet.Notes("Conflict").FirstOrDefault(),
-            said is null ? Is.Null : Does.StartWith(said));
+        Assert.That(sheet.Lead, Does.StartWith(said ?? "As planned"));
         Assert.That(sheet.Steps().Any(), Is.EqualTo(!isBlocked));
     }
 

@@ -128,7 +128,8 @@ internal sealed class BriefScenarioTests
     }
 
     [TestCase("releases: [ { image: new, at: 0s } ]", "", "halt in 1 run")]
-    [TestCase("100 }, { at: 15s,", "500 }, { at: 15s, specified: true,", "no activation")]
+    [TestCase("version: 0.2.0 } } ]", "version: 0.2.0 } } ]\nfaults: [ { crash: { role: execution }, during: 5s.. } ]",
+        "no activation")]
     public void A_plan_that_fails_by_itself_gets_no_mishaps(string step, string instead, string harm)
     {
         using TriedPlan plan = new(TriedPlan.Hcu.Replace(step, instead));
