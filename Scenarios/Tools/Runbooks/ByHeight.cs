@@ -1,5 +1,4 @@
 using FlowSim.Scenarios.Format;
-using FlowSim.Scenarios.Planning;
 using FlowSim.Scenarios.Reading;
 using static FlowSim.Scenarios.Reading.Yaml;
 

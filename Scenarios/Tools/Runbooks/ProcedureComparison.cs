@@ -1,8 +1,5 @@
-using FlowSim.Analysis.Comparison;
-using FlowSim.Analysis.Report.Html;
 using FlowSim.Analysis.Result;
 using FlowSim.Analysis.Statistics;
-using FlowSim.Scenarios.Format;
 using FlowSim.Scenarios.Planning;
 using static System.FormattableString;
 

@@ -1,5 +1,4 @@
 using FlowSim.Analysis.Divergence;
-using FlowSim.Analysis.Metrics;
 using FlowSim.Analysis.Measures;
 using FlowSim.Scenarios.Format;
 using FlowSim.Scenarios.Reading;

@@ -1,5 +1,3 @@
-using FlowSim.HotStuff;
-
 namespace FlowSim.Scenarios.Runbooks;
 
 /// <summary>How many nodes of each role may restart together in the whole network without stalling it.</summary>

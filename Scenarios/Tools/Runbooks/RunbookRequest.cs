@@ -1,6 +1,5 @@
 using FlowSim.Network;
 using FlowSim.Scenarios.Format;
-using FlowSim.Scenarios.Planning;
 using FlowSim.Scenarios.Reading;
 using FlowSim.Specs;
 

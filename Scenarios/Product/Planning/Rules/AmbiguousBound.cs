@@ -56,7 +56,7 @@ internal sealed class AmbiguousBound(WrittenBound bound, IReadOnlyList<WrittenBo
     /// <summary>Warns of each ambiguous bound before any run is simulated.</summary>
     public static IEnumerable<Note> Notes(Scenario scenario) =>
         from entry in scenario.Bounds
-            // A variant shares its bounds with the base case, which already has the warning.
+        // A variant shares its bounds with the base case, which already has the warning.
         where scenario.Variant is null
         from warning in entry.Warnings.Take(1)
         let subject = FormattableString.Invariant($"the bound in line {entry.Source.At.Line}")

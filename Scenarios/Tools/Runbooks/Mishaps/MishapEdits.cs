@@ -46,11 +46,11 @@ internal sealed class MishapEdits
     public YamlMapping Scenario => WithFixedEnd.Put(Word(TextOf(end)), "duration", "earliest");
 
     /// <summary>The base case for a mishap that is never over.</summary>
-    /// <remarks><c>recovery: runbook</c> only repairs a halt, which is the answer already, and takes hours.</remarks>
+    /// <remarks>A study's window and <c>recovery: runbook</c> would prolong a halted run by hours.</remarks>
     public YamlMapping WithFixedEnd => plan.Keys.Put(null, "upgrade", HaltRiskFormat.Key.Key)
         .Put(plan.Entries("upgrade", "recovery") is [_, ..] steps ? List(steps.AsEnumerable()) : null,
             "upgrade", "recovery")
-        .With("duration", Mapping(("time", TextOf(end))));
+        .With("divergence-window", null).With("duration", Mapping(("time", TextOf(end))));
 
     /// <summary>Why <see cref="Withdraw"/> is impossible; null if it is not.</summary>
     public string? WithdrawalObstacle =>

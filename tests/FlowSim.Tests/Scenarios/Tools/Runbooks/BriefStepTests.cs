@@ -22,7 +22,8 @@ public sealed class BriefStepTests
     public void The_deadline_for_cancelling_is_a_height()
     {
         Assert.That(Drain(Real).Notes("Deadline").Single(), Does.Contain("until block 139998900 (at 13:45),"));
-        Assert.That(Drain([]).Notes("Deadline").Single(), Does.Contain("until 1,100 blocks before the height (15 min)"));
+        Assert.That(Drain([]).Notes("Deadline").Single(),
+            Does.Contain("until 1,100 blocks before the height (15 min)"));
     }
 
     private static Sheet Drain(string[] options)

@@ -27,12 +27,12 @@ public sealed class BriefVersionTests
 
     /// <summary>The target is 0.50.0, and the snapshot's newest block has height 1,000.</summary>
     [TestCase("rolling", "0.51.0", "0.51.0-rc.1", 1_000, "Do not begin: 0.50.0 is below")]
-    [TestCase("rolling", "0.51.0", "0.51.0", 1_001, "0.50.0 is below")]
+    [TestCase("rolling", "0.51.0", "0.51.0", 1_001, "Conflict: 0.50.0 is below")]
     [TestCase("rolling", "0.49.0-arm", "0.50.0-rc.1", 900, "Do not begin: 0.50.0-arm is below")]
     [TestCase("protocol-version", "0.50.0", "0.50.1", 900, "Do not begin")]
-    [TestCase("protocol-version", "0.49.0", "0.50.1", 9_000, "0.50.0 is below")]
-    [TestCase("hcu", "0.49.0-arm", "0.50.0", 9_000, "0.50.0-arm is below")]
-    [TestCase("spork", "0.51.0", "0.51.0", 900, "0.50.0 is below")]
+    [TestCase("protocol-version", "0.49.0", "0.50.1", 9_000, "Conflict: 0.50.0 is below")]
+    [TestCase("hcu", "0.49.0-arm", "0.50.0", 9_000, "Conflict: 0.50.0-arm is below")]
+    [TestCase("spork", "0.51.0", "0.51.0", 900, "Conflict: 0.50.0 is below")]
     [TestCase("hcu", "0.49.0", "0.50.0", 9_000, null)]
     [TestCase("rolling", "0.51.0", "0.50.0", 900, null)]
     public void A_conflict_is_in_the_runbook_and_a_certain_one_replaces_it(

@@ -7,6 +7,19 @@ internal sealed class BriefScenarioTests
 {
     private const string TwoSets = "\nsets: [ { name: a }, { name: b, upgrade.rollouts.1.from: 100s, KI: 0.3 } ]";
 
+    private const string StoppedRollout = """
+        protocol:
+          safety-threshold: 20
+          governance: [ { at: 15s, protocol-version: { version: 3, view: 400 }, after-rollouts: true } ]
+        upgrade:
+          strategy: { name: protocol-version }
+          images:
+            - { name: old, version: 0.1.0, protocol-versions: [0, 2] }
+            - { name: new, version: 0.2.0, protocol-versions: [0, 3], fails-to-start: { role: execution } }
+          operators: { downtime: 5s }
+          rollouts: [ { image: new, of: { role: execution }, from: 20s, one-by-one: { pause: 20s }, gate: exit } ]
+        """;
+
     [TestCase("duration: 1m", "", "no scenario has an 'upgrade' or 'upgrade-study'")]
     [TestCase(TriedPlan.Hcu + TwoSets, "", "choose one with --set: a, b")]
     [TestCase(TriedPlan.Hcu + "\nduration: 165s", "", "too early to observe all steps")]
@@ -37,12 +50,12 @@ internal sealed class BriefScenarioTests
         using TriedPlan study = new($"upgrade-study: {{ strategies: [{strategy}], rollout: {{ staged: 1m }} }}");
         TestedPlan plan = study.Extract();
         MishapFile file = new(study.Files.PathOf("mishaps.yaml"), "");
-        PlanMishap[] mishaps = [.. new MishapCatalogue(plan, new MishapEdits(plan, file, ownRuns: [])).All];
+        PlanMishap[] mishaps = [.. study.CatalogueOf(plan)];
         Assert.That(mishaps.Select(mishap => mishap.Name), Is.SupersetOf((string[])["execution-never", "bug"]));
         foreach (PlanMishap mishap in mishaps)
         {
-            YamlMapping[] conditions = [.. ((YamlMapping[])[mishap.Sizes[^1].Keys, mishap.Remedy]).OfType<YamlMapping>()
-                .Select((keys, index) => keys.With("name", $"c{index}"))];
+            YamlMapping[] conditions = [.. ((YamlMapping?[])[mishap.Sizes[^1].Keys, mishap.Remedy])
+                .OfType<YamlMapping>().Select((keys, index) => keys.With("name", $"c{index}"))];
             Assert.DoesNotThrow(() => Plan.Of(file.Parse(mishap.Scenario.With("conditions", conditions))), mishap.Name);
         }
     }
@@ -104,7 +117,10 @@ internal sealed class BriefScenarioTests
         using TriedPlan study =
             new("upgrade-study: { strategies: [hcu], rollout: { over: 1h }, time-compression: 30 }");
         TestedPlan plan = study.Extract();
-        Assert.That(plan.TimeOf(plan.Run.Spec.Protocol.StakingViewsOf(0)).TotalSeconds, Is.GreaterThan(36_000));
+        Assert.That(plan.TimeOf(plan.Run.Spec.Protocol!.StakingViewsOf(0)).TotalSeconds, Is.GreaterThan(36_000));
+
+        // A halted run would wait for the window's last height.
+        Assert.That(study.CatalogueOf(plan).Select(mishap => mishap.Scenario.Find("divergence-window")), Is.All.Null);
     }
 
     [Test]
@@ -124,15 +140,14 @@ internal sealed class BriefScenarioTests
         Assert.That(StepsOf(plan), Does.Contain(FormattableString.Invariant($"{(plan.View - 25) * 30:N0} views")));
 
         static string StepsOf(TestedPlan plan) => string.Concat(
-            new UpgradeSteps(plan, new(EpochLengths.Of(Profile.Named("mainnet-2026"))) { Height = 1_000 }).List(1));
+            new UpgradeSteps(plan, new(EpochLengths.Of(Profile.Named("mainnet-2026"))!) { Height = 1_000 }).List(1));
     }
 
-    [TestCase("releases: [ { image: new, at: 0s } ]", "", "halt in 1 run")]
-    [TestCase("version: 0.2.0 } } ]", "version: 0.2.0 } } ]\nfaults: [ { crash: { role: execution }, during: 5s.. } ]",
-        "no activation")]
-    public void A_plan_that_fails_by_itself_gets_no_mishaps(string step, string instead, string harm)
+    [TestCase("halt in 1 run"), TestCase("no activation")]
+    public void A_plan_that_fails_by_itself_gets_no_mishaps(string harm)
     {
-        using TriedPlan plan = new(TriedPlan.Hcu.Replace(step, instead));
+        using TriedPlan plan = new(harm is "no activation" ? StoppedRollout
+            : TriedPlan.Hcu.Replace("releases: [ { image: new, at: 0s } ]", ""));
         (int code, string output) = plan.Brief();
         Assert.That(code, Is.EqualTo(ExitCode.Ok));
         Assert.That(output, Does.Contain("Do not begin").And.Contain(harm).And.Not.Contain(MishapRows.Headings[0]));
@@ -191,6 +206,6 @@ internal sealed class BriefScenarioTests
     }
 
     /// <summary>Each row of a runbook's table, as the mishap and what the plan bears.</summary>
-    private static IEnumerable<string> RowsOf(string page) => File.ReadLines(page).Where(line => line.StartsWith("| "))
+    private static IEnumerable<string> RowsOf(string page) => File.ReadLines(page).Where(line => line is ['|', ' ', ..])
         .Select(line => string.Join(": ", line.Split('|', StringSplitOptions.TrimEntries)[1..3]));
 }

@@ -37,12 +37,13 @@ internal sealed class PlantedFlawTests
     public void An_hcu_that_stages_its_image_does_not_bear_early_restarts()
     {
         using TriedPlan sound = new(TriedPlan.Hcu), flawed = new(TriedPlan.StagedHcu);
-        Assert.That(sound.Try("early-restart"), Is.Null);
+        Assert.That(sound.CatalogueOf(sound.Extract()).Select(mishap => mishap.Name),
+            Has.None.EqualTo("early-restart"));
 
         // So few blocks have no changed chunk at the plan's own share.
         MishapTrials trials = flawed.Try("early-restart");
         Assert.That(trials.FirstDamaged, Is.Null);
-        Assert.That(trials.WithLargerShare.Onset, Is.EqualTo(1));
+        Assert.That(trials.WithLargerShare!.Onset, Is.EqualTo(1));
         Assert.That(MishapRows.Of([trials]).Single().Harms[^1], Does.EndWith("if 1% of chunks change"));
     }
 

@@ -44,26 +44,29 @@ internal sealed class TriedPlan(string keys, int executors = 3, int seed = 1) : 
     public (int Code, string Output) Brief(params string[] options) =>
         Call("brief", "s.yaml", ["--seeds", "1", "--workers", "1", .. options]);
 
-    public TestedPlan Extract(string set = null)
+    public TestedPlan Extract(string? set = null)
     {
         ScenarioFile file = Files.Load();
         return PlanChoice.Extract(file, PlanChoice.SelectRuns(file, new Selection(null, set, null))[0], MishapFile);
     }
 
-    /// <summary>Searches one mishap, after any change to it; null if it does not apply.</summary>
-    public MishapTrials Try(string name, Func<PlanMishap, PlanMishap> change = null)
+    /// <summary>Searches one mishap, after any change to it.</summary>
+    public MishapTrials Try(string name, Func<PlanMishap, PlanMishap>? change = null)
     {
         TestedPlan plan = Extract();
         RunOptions options = new(Files.PathOf("s.yaml"), new Selection(null, null, null), Files.PathOf("results"),
             Workers: 1, IsFresh: false, ChecksInvariants: true);
         BriefRuns runs = new(options, TextWriter.Null, TextWriter.Null, columns: null, CancellationToken.None);
-        IEnumerable<PlanMishap> mishaps = new MishapCatalogue(plan, new MishapEdits(plan, MishapFile, ownRuns: [])).All
+        IEnumerable<PlanMishap> mishaps = CatalogueOf(plan)
             .Where(mishap => mishap.Name == name).Select(mishap => mishap with { Milder = null })
             .Select(change ?? (mishap => mishap));
-        MishapTrials trials = new MishapSearch(plan, MishapFile, runs, seeds: 1).Run(mishaps).SingleOrDefault();
-        Assert.That(trials?.Obstacle, Is.Null);
+        MishapTrials trials = new MishapSearch(plan, MishapFile, runs, seeds: 1).Run(mishaps)!.Single();
+        Assert.That(trials.Obstacle, Is.Null);
         return trials;
     }
+
+    public IEnumerable<PlanMishap> CatalogueOf(TestedPlan plan) =>
+        new MishapCatalogue(plan, new MishapEdits(plan, MishapFile, ownRuns: [])).All;
 
     public void Dispose() => Files.Dispose();
 
