@@ -21,7 +21,7 @@ internal static class BriefVerb
             Cached runs are reused.
             """)
         {
-            filters.File, filters.Scenario, filters.Set, filters.Seeds,
+            filters.File, filters.Scenario, filters.Tag, filters.Set, filters.Seeds,
         };
         foreach (Option option in (Option[])[.. occasion.All, .. planning.All, simulation.Results, simulation.Workers])
             verb.Add(option);
@@ -39,7 +39,8 @@ internal static class BriefVerb
                 return brief.Run(plan => occasion.Read(parsed, plan));
             }
 
-            Reject([filters.Scenario, filters.Set], "chooses a plan in a scenario file, whose name ends in .yaml");
+            Reject([filters.Scenario, filters.Tag, filters.Set],
+                "chooses a plan in a scenario file, whose name ends in .yaml");
             RunbookRequest request = planning.Read(parsed, options);
             return brief.Run(request with { Occasion = occasion.Read(parsed, request) });
 

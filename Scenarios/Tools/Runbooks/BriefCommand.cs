@@ -35,8 +35,8 @@ internal sealed class BriefCommand(
     {
         var file = ScenarioFile.Load(options.File, options.Selection);
         IReadOnlyList<PlannedRun> own = PlanChoice.SelectRuns(file, options.Selection);
-        string?[] nameParts = [Path.GetFileNameWithoutExtension(options.File), options.Selection.Scenario,
-            options.Selection.Set];
+        string?[] nameParts = [Path.GetFileNameWithoutExtension(options.File),
+            options.Selection.Scenario ?? options.Selection.Tag, options.Selection.Set];
         MishapFile mishaps = MishapFileOf(string.Join('-', nameParts.OfType<string>()
             .Select((part, index) => index == 0 ? part : FileNames.FolderOf(part))));
         TestedPlan plan = PlanChoice.Extract(file, own[0], mishaps);

@@ -1,4 +1,4 @@
-/// <reference path="../../../../Analysis/Report/Html/Web/controls.js" />
+/// <reference path="../../../Analysis/Report/Html/Web/controls.js" />
 'use strict';
 // The controls of `flowsim watch`. The server holds all state, and validates every value. This script sends changes,
 // shows the state that comes back, and hands each result to the report in the frame.

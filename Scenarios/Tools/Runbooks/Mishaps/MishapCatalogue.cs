@@ -174,7 +174,7 @@ internal sealed class MishapCatalogue(TestedPlan plan, MishapEdits edits)
             // A rare bug can pass a soak that stops a frequent one.
             FirstTries = [.. Enumerable.Range(0, BugShares.Length)],
             IsRandom = true,
-            Struck = run => run.Starts.Any(start => start.HasDiverged),
+            MayNotStrike = true,
             Advice = _ => "First replay sealed blocks.",
         };
 

@@ -91,7 +91,7 @@ internal sealed class MishapSearch(TestedPlan plan, MishapFile file, BriefRuns r
                 .. measured.Select(run =>
                     (run.Key, Damage.FindAdded(run, sound[run.Key.Seed], plan).Where(mishap.Counts).ToArray())),
             ])
-            { HasStruck = measured.Any(mishap.Struck) };
+            { HasStruck = !mishap.MayNotStrike };
         }
     }
 

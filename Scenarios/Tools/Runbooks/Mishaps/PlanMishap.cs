@@ -26,8 +26,9 @@ internal sealed record PlanMishap(string Name, string Title, YamlMapping Scenari
     /// <summary>Which harms count. The others are the mishap itself, or are not what it tests.</summary>
     public Func<Damage, bool> Counts { get; init; } = _ => true;
 
-    /// <summary>Whether it struck in a run. A size that never did is not shown to be borne.</summary>
-    public Func<Measurement, bool> Struck { get; init; } = _ => true;
+    /// <summary>Whether it harms some node whenever it strikes. A size without any harm is then not shown to be borne.
+    /// </summary>
+    public bool MayNotStrike { get; init; }
 
     /// <summary>What prevents the harm, given the number of sizes that the plan bears.</summary>
     public Func<int, string> Advice { get; init; } = _ => "";

@@ -43,7 +43,8 @@ internal static class BriefSheet
             "Each mishap ran alone. The chain bears it if only nodes suffer, and clients do not.")
         {
             Table = rows.Length == 0 ? [] : [["Mishap", .. MishapRows.Headings[1..], "What prevents it"], .. rows],
-            Points = [.. BriefText.AfterTable(result)],
+            Points =
+                [.. BriefText.AfterTable(result).Select(line => (line.Name, MetricFormatter.Capitalized(line.Text)))],
             IsSimulated = true,
         };
     }

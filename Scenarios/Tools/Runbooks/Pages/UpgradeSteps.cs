@@ -3,6 +3,7 @@ using FlowSim.Scenarios.Format;
 using FlowSim.Scenarios.Planning;
 using FlowSim.Scenarios.Reading;
 using FlowSim.Upgrades;
+using static FlowSim.Analysis.Text.MetricFormatter;
 using static System.FormattableString;
 
 namespace FlowSim.Scenarios.Runbooks;
@@ -47,8 +48,6 @@ internal sealed class UpgradeSteps(TestedPlan plan, Occasion occasion)
 
         int NumberOf(int rollout) => firstNumber + Array.FindIndex(entries, entry => entry.Rollout == rollout);
     }
-
-    private static string Capitalized(string text) => $"{char.ToUpperInvariant(text[0])}{text[1..]}";
 
     private string When(SimTime at) => clock.Phrase((at - ReferenceOf(plan)).Times(plan.Compression));
 

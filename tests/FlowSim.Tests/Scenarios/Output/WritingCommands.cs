@@ -26,7 +26,7 @@ internal static class WritingCommands
             question: q
             profile: mainnet-2026
             nodes: { consensus: 4, collection: 0, execution: 0, verification: 0, access: 0 }
-            duration: 1m
+            duration: 2m
             seeds: [1]
             upgrade:
               images: [ { name: old, version: 0.49.0 }, { name: new, version: 0.50.0 } ]
